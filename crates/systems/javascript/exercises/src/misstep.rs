@@ -9,13 +9,13 @@
 //! design may use other names, or do without a rule.
 
 mod code;
+mod election;
 mod paxos;
 mod raft;
 mod restart;
 mod turns;
 
-use javascript_model::NO_ERRORS;
-use javascript_model::{Message, printable};
+use javascript_model::{COMPLETE_REPORT, Message, NO_ERRORS, printable};
 use run_format::SavedRun;
 use serde::{Deserialize, Serialize};
 
@@ -64,6 +64,8 @@ enum Clue {
     Changed(&'static str),
     /// It sent this message.
     Sent(Message),
+    /// It set the timer that began the turn.
+    SetTimer,
 }
 
 /// Tests the turn with an index. The finding may be about an earlier turn.
@@ -71,18 +73,20 @@ type Rule = fn(&Turns, usize) -> Option<Finding>;
 
 impl Misstep {
     /// Replays a run that has failed after this many steps. `None` if no step is to blame, as when
-    /// a server does nothing, and if the code has thrown an error, which names its own line.
+    /// a server does nothing, and after an error or an incomplete report, which explain themselves.
     pub fn find(run: &SavedRun, steps: u64) -> Option<Self> {
         let mut player = Player::open(run.clone()).ok()?;
         let turns = Turns::record(&mut player, steps.min(STEPS_MAX));
         let invariant = player.run.unexpected().map(|it| it.invariant.name);
-        if invariant == Some(NO_ERRORS) {
+        if matches!(invariant, Some(NO_ERRORS | COMPLETE_REPORT)) {
             return None;
         }
-        let rules = || restart::RULES.iter().chain(raft::RULES).chain(paxos::RULES);
-        let broken = (0..turns.all.len()).find_map(|at| rules().find_map(|rule| rule(&turns, at)));
-        let Finding { turn, mistake, question, clue } =
-            broken.or_else(|| violating(&turns, invariant?))?;
+        let rules = [restart::RULES, election::RULES, raft::RULES, paxos::RULES].concat();
+        let broken =
+            (0..turns.all.len()).find_map(|at| rules.iter().find_map(|rule| rule(&turns, at)));
+        let Finding { turn, mistake, question, clue } = broken
+            .or_else(|| violating(&turns, invariant?))
+            .or_else(|| election::splits_every_vote(&turns))?;
         let turn = &turns.all[turn];
         let (input, body) = match &turn.input {
             Input::Start => ("its start".to_owned(), None),
@@ -117,14 +121,20 @@ fn violating(turns: &Turns, invariant: &str) -> Option<Finding> {
         }
         _ => return None,
     };
-    wrong_reply(turns).or_else(|| {
+    let finding = wrong_reply(turns).or_else(|| {
         let index = turns.all.len().checked_sub(1)?;
         let turn = &turns.all[index];
         let mistake = format!("{} {}.", turns.name(turn.server), turn.change_of(key)?);
         let question =
             "Which message or stored value made the server do this, and was that still true?";
         Some(Finding { turn: index, mistake, question, clue: Clue::Changed(key) })
-    })
+    })?;
+    // The server that decides is seldom at fault, so say why nothing better was found.
+    let is_paxos = turns.all.iter().any(|turn| turn.after.get("promised").is_some());
+    if invariant == "Agreement" && is_paxos && !paxos::is_readable(turns) {
+        return Some(Finding { question: paxos::UNREADABLE, ..finding });
+    }
+    Some(finding)
 }
 
 /// The turn that sent the reply with which the run ends.

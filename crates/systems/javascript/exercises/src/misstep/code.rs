@@ -83,7 +83,7 @@ pub(super) fn suspect(program: &Program, input: &Input, clue: &Clue) -> Option<S
     let mut starts = handler.iter().chain(source.function(entry));
     let sent = match clue {
         Clue::Sent(message) => message.location().map(|location| (message.kind(), location)),
-        Clue::Changed(_) => None,
+        Clue::Changed(_) | Clue::SetTimer => None,
     };
     if let Some((kind, Location { file, line })) = sent {
         let is_it = |it: &Line<'_>| it.file == file && it.number == *line;
@@ -92,12 +92,18 @@ pub(super) fn suspect(program: &Program, input: &Input, clue: &Clue) -> Option<S
         let effect = format!("sends {kind}");
         return Some(Suspect { file: file.clone(), line: *line, effect, is_guess: false, path });
     }
-    let change = if let Clue::Changed(key) = clue {
-        let is_it = |line: &Line<'_>| changes(line.code, key);
-        let found = starts.find_map(|start| source.search(start, &is_it));
-        found.map(|(path, index)| (path, index, format!("changes {key}")))
-    } else {
-        None
+    let mut find = |is_it: &dyn Fn(&Line<'_>) -> bool, effect: String| {
+        let (path, index) = starts.find_map(|start| source.search(start, is_it))?;
+        Some((path, index, effect))
+    };
+    let change = match clue {
+        Clue::Changed(key) => find(&|line| changes(line.code, key), format!("changes {key}")),
+        Clue::SetTimer => {
+            let sets =
+                |line: &Line<'_>| line.code.contains("setTimer(") && line.code.contains(subject);
+            find(&sets, "sets the timer".to_owned())
+        }
+        Clue::Sent(_) => None,
     };
     let whole = |it: &Span<'_>| (it.lines.start, format!("handles {subject}"));
     let (path, index, effect) = change.or_else(|| {

@@ -1,32 +1,109 @@
-//! The rules of Paxos that show in the fields `ballot` and `value` of messages, and in the keys
-//! `promised`, `accepted` and `decided` of reports.
+//! The rules of Paxos that show in the ballots and values of messages, and in the keys `promised`,
+//! `accepted` and `decided` of reports.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
 
-use javascript_model::{Json, Message};
+use javascript_model::{Json, Message, Report};
 use protocol::NodeId;
 
 use super::turns::{Input, Turn, Turns, field};
 use super::{Clue, Finding, Rule};
 
-pub(super) const RULES: &[Rule] = &[accepts_out_of_turn, proposes_other_value, decides_too_early];
+pub(super) const RULES: &[Rule] = &[
+    accepts_out_of_turn,
+    lowers_promise,
+    forgets_acceptance,
+    proposes_other_value,
+    decides_too_early,
+];
 
-/// The ballot and the value of a message that has both.
-fn proposal(message: &Message) -> Option<(u64, Json)> {
-    Some((field(message, &["ballot"])?.as_u64()?, field(message, &["value"])?))
+/// The question about a wrong decision if no rule could read the messages.
+pub(super) const UNREADABLE: &str = "The mistake is probably in an earlier step. Synod can look for it if the message that asks to accept has the fields `ballot`, a number or a pair [round, server], and `value`.";
+
+const PROMISE: &str = "What has an acceptor promised once it answers a ballot, and where does the code record and test that?";
+/// Parts of the type of a reply that says no.
+const REFUSALS: [&str; 7] = ["nack", "reject", "refus", "den", "fail", "err", "preempt"];
+
+/// A whole number, or a round with the number or the name of a server to break ties.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct Ballot {
+    round: u64,
+    server_number: Option<u64>,
+    /// As it is written. That orders the names of servers.
+    json: Json,
 }
 
-/// The proposal that a turn has accepted.
-fn acceptance(turn: &Turn) -> Option<(u64, Json)> {
-    let Input::Message { message, .. } = &turn.input else { return None };
-    turn.changes("accepted").then(|| proposal(message))?
+type Proposal = (Ballot, Json);
+
+impl Ballot {
+    fn new(json: Json) -> Option<Self> {
+        let (round, server_number) = match &json.items()[..] {
+            [round, server] => (round.as_u64()?, server.as_u64()),
+            _ => (json.as_u64()?, None),
+        };
+        Some(Self { round, server_number, json })
+    }
+
+    fn promised(report: &Report) -> Option<Self> {
+        Self::new(Json::new(&report.get("promised")?.to_json()))
+    }
 }
 
-/// The acceptors of each proposal, up to the turn with this index.
-fn acceptors(turns: &Turns, index: usize) -> BTreeMap<(u64, Json), BTreeSet<NodeId>> {
+impl fmt::Display for Ballot {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.json.fmt(f)
+    }
+}
+
+/// The ballot and the value of a message that has both, and is no reply.
+fn proposal(message: &Message) -> Option<Proposal> {
+    if message.is_reply() {
+        return None;
+    }
+    let ballot = Ballot::new(field(message, &["ballot", "n"])?)?;
+    Some((ballot, field(message, &["value", "v"])?))
+}
+
+fn received(turn: &Turn) -> Option<&Message> {
+    if let Input::Message { message, .. } = &turn.input { Some(message) } else { None }
+}
+
+/// The types of the messages that ask to accept. A Prepare or a Decided may have a value too.
+fn accept_types(turns: &Turns) -> BTreeSet<&'static str> {
+    let accept_type = |turn: &Turn| {
+        let message = received(turn)?;
+        let is_accept = turn.changes("accepted") || message.kind().eq_ignore_ascii_case("accept");
+        (is_accept && proposal(message).is_some()).then(|| message.kind())
+    };
+    turns.all.iter().filter_map(accept_type).collect()
+}
+
+/// Whether the rules can see what was proposed and accepted.
+pub(super) fn is_readable(turns: &Turns) -> bool {
+    !accept_types(turns).is_empty()
+}
+
+/// Whether a turn has sent a reply that is not plainly a refusal.
+fn may_confirm(turn: &Turn) -> bool {
+    turn.sent.iter().any(|message| {
+        let kind = message.kind().to_lowercase();
+        let is_refusal = message.is_negative() || REFUSALS.iter().any(|word| kind.contains(word));
+        message.is_reply() && !is_refusal
+    })
+}
+
+/// The acceptors of each proposal up to the turn with this index, if `accepts` tells them.
+fn acceptors(
+    turns: &Turns,
+    index: usize,
+    accepts: impl Fn(&Turn) -> bool,
+) -> BTreeMap<Proposal, BTreeSet<NodeId>> {
+    let types = accept_types(turns);
     let mut acceptors = BTreeMap::<_, BTreeSet<_>>::new();
-    for turn in &turns.all[..=index] {
-        if let Some(proposal) = acceptance(turn) {
+    for turn in turns.all[..=index].iter().filter(|turn| accepts(turn)) {
+        let message = received(turn).filter(|message| types.contains(message.kind()));
+        if let Some(proposal) = message.and_then(proposal) {
             acceptors.entry(proposal).or_default().insert(turn.server);
         }
     }
@@ -34,10 +111,9 @@ fn acceptors(turns: &Turns, index: usize) -> BTreeMap<(u64, Json), BTreeSet<Node
 }
 
 fn accepts_out_of_turn(turns: &Turns, index: usize) -> Option<Finding> {
-    let turn = &turns.all[index];
-    let (ballot, _) = acceptance(turn)?;
-    let before = turn.before.json("promised")?.as_u64()?;
-    let after = turn.after.json("promised")?.as_u64()?;
+    let turn = Some(&turns.all[index]).filter(|turn| turn.changes("accepted"))?;
+    let (ballot, _) = proposal(received(turn)?)?;
+    let (before, after) = (Ballot::promised(&turn.before)?, Ballot::promised(&turn.after)?);
     let objection = if ballot < before {
         format!("although it had promised ballot {before}")
     } else if after < ballot {
@@ -46,21 +122,55 @@ fn accepts_out_of_turn(turns: &Turns, index: usize) -> Option<Finding> {
         return None;
     };
     let mistake = format!("{} accepted ballot {ballot}, {objection}.", turns.name(turn.server));
-    let question = "What has an acceptor promised once it answers a ballot, and where does the code record and test that?";
+    Some(Finding { turn: index, mistake, question: PROMISE, clue: Clue::Changed("accepted") })
+}
+
+fn lowers_promise(turns: &Turns, index: usize) -> Option<Finding> {
+    let turn = Some(&turns.all[index]).filter(|turn| turn.changes("promised"))?;
+    let (before, after) = (Ballot::promised(&turn.before)?, Ballot::promised(&turn.after)?);
+    // A design may break the ties of a round either way, but not both ways.
+    let returns = |later: &Turn| {
+        later.server == turn.server && Ballot::promised(&later.after).as_ref() == Some(&before)
+    };
+    if before <= after || before.round == after.round && !turns.all[index..].iter().any(returns) {
+        return None;
+    }
+    let server = turns.name(turn.server);
+    let mistake = format!("{server} lowered its promise from ballot {before} to {after}.");
+    Some(Finding { turn: index, mistake, question: PROMISE, clue: Clue::Changed("promised") })
+}
+
+fn forgets_acceptance(turns: &Turns, index: usize) -> Option<Finding> {
+    let turn = &turns.all[index];
+    turn.before.get("accepted").filter(|accepted| !accepted.is_null())?;
+    let has_acceptance = turn.after.get("accepted").is_some_and(|accepted| !accepted.is_null());
+    // A server that knows the decision may drop the rest, but not as it makes a promise.
+    if has_acceptance || !turn.changes("promised") || turn.after.decided().is_some() {
+        return None;
+    }
+    let mistake = format!("{} forgot what it had accepted.", turns.name(turn.server));
+    let question = "How does a later proposer learn of a value that may have been chosen?";
     Some(Finding { turn: index, mistake, question, clue: Clue::Changed("accepted") })
 }
 
 /// Breaks P2b of “Paxos Made Simple”, or gives one ballot two values.
 fn proposes_other_value(turns: &Turns, index: usize) -> Option<Finding> {
-    let turn = Some(&turns.all[index]).filter(|it| acceptance(it).is_none())?;
-    let is_request = |message: &&Message| !message.is_reply();
+    let turn = &turns.all[index];
+    // An acceptor may tell the learners what it has accepted.
+    if received(turn).and_then(proposal).is_some() {
+        return None;
+    }
     let (message, (ballot, value)) =
-        turn.sent.iter().filter(is_request).find_map(|it| Some((it, proposal(it)?)))?;
-    let contradicts = |((other_ballot, other), acceptors): &((u64, Json), BTreeSet<NodeId>)| {
+        turn.sent.iter().find_map(|message| Some((message, proposal(message)?)))?;
+    if !accept_types(turns).contains(message.kind()) {
+        return None;
+    }
+    let contradicts = |((other_ballot, other), acceptors): &(Proposal, BTreeSet<NodeId>)| {
         let is_chosen = turns.majority() <= acceptors.len();
         *other != value && (*other_ballot == ballot || *other_ballot < ballot && is_chosen)
     };
-    let ((earlier, other), _) = acceptors(turns, index).into_iter().find(contradicts)?;
+    let acceptors = acceptors(turns, index, |turn| turn.changes("accepted"));
+    let ((earlier, other), _) = acceptors.into_iter().find(contradicts)?;
     let objection = match earlier == ballot {
         true => format!("that ballot already had the value {other}"),
         false => format!("a majority had accepted {other} in ballot {earlier}"),
@@ -72,18 +182,39 @@ fn proposes_other_value(turns: &Turns, index: usize) -> Option<Finding> {
 }
 
 fn decides_too_early(turns: &Turns, index: usize) -> Option<Finding> {
-    let turn = Some(&turns.all[index]).filter(|it| it.before.decided().is_none())?;
-    let value = turn.after.json("decided").filter(|it| !it.is_null())?;
-    let acceptors = acceptors(turns, index);
+    let turn = Some(&turns.all[index]).filter(|turn| turn.before.decided().is_none())?;
+    let value = turn.after.json("decided")?;
+    // A server that has answered yes counts, whatever it reports.
+    let acceptors = acceptors(turns, index, |turn| turn.changes("accepted") || may_confirm(turn));
     let of_value = acceptors.iter().filter(|((_, other), _)| other == value);
-    let most = of_value.map(|(_, acceptors)| acceptors.len()).max()?;
-    (most < turns.majority()).then(|| {
-        let (server, servers) = (turns.name(turn.server), turns.servers.len());
-        let mistake = format!(
-            "{server} decided {value}, although only {most} of {servers} servers had accepted it in \
-             one ballot."
-        );
-        let question = "Which replies did the server count, and were they from different servers and for one ballot?";
-Finding { turn: index, mistake, question, clue: Clue::Changed("decided") }
-    })
+    // A proposer may accept its own proposal without a message.
+    let count = |((ballot, _), servers): (&Proposal, &BTreeSet<NodeId>)| {
+        let own = silent_acceptor(turns, index, ballot).filter(|server| !servers.contains(server));
+        servers.len() + usize::from(own.is_some())
+    };
+    // The value of a proposal may be an object with the client's value inside.
+    let is_wrapped = || acceptors.keys().any(|(_, other)| other.as_str().contains(value.as_str()));
+    let (server, servers) = (turns.name(turn.server), turns.servers.len());
+    let (objection, question) = match of_value.map(count).max() {
+        Some(most) if most < turns.majority() => (
+            format!("only {most} of {servers} servers had accepted it in one ballot"),
+            "Which replies did the server count, and were they from different servers and for one ballot?",
+        ),
+        None if !acceptors.is_empty() && !is_wrapped() => (
+            "no majority had accepted it".to_owned(),
+            "Which value did the server propose, and did the replies that it counted accept that?",
+        ),
+        Some(_) | None => return None,
+    };
+    let mistake = format!("{server} decided {value}, although {objection}.");
+    Some(Finding { turn: index, mistake, question, clue: Clue::Changed("decided") })
+}
+
+/// The proposer of a ballot, if it has accepted that in the very turn in which it proposed it.
+fn silent_acceptor(turns: &Turns, index: usize, ballot: &Ballot) -> Option<NodeId> {
+    let proposes =
+        |turn: &Turn| turn.sent.iter().filter_map(proposal).any(|(own, _)| own == *ballot);
+    let turn =
+        turns.all[..=index].iter().find(|turn| turn.changes("accepted") && proposes(turn))?;
+    Some(turn.server)
 }

@@ -1,15 +1,14 @@
-//! The rules of Raft's figure 2 that reports and messages show to be broken.
+//! The rules for logs in Raft's figure 2 that reports and messages show to be broken.
 
-use javascript_model::{Json, Message, Report, Verdict};
+use javascript_model::{Json, Log, Message, Report, Verdict};
 
 use super::turns::{Turn, Turns, field};
 use super::{Clue, Finding, Rule};
 
 pub(super) const RULES: &[Rule] = &[
-    votes_twice,
     votes_for_stale_log,
-    leads_without_majority,
     replicates_without_leading,
+    obeys_old_leader,
     confirms_missing_entry,
     confirms_too_much,
     removes_matching_entry,
@@ -20,11 +19,11 @@ pub(super) const RULES: &[Rule] = &[
 /// The term of the entry with this index, from 1. It tells entries apart (§5.3).
 fn term_at(report: &Report, index: u64) -> Option<u64> {
     let position = usize::try_from(index.checked_sub(1)?).ok()?;
-    report.log()?.get(position)?.field("term")?.as_u64()
+    Log::of(report)?.get(position)?.field("term")?.as_u64()
 }
 
 fn length(report: &Report) -> u64 {
-    report.log().map_or(0, |log| log.len() as u64)
+    Log::of(report).map_or(0, |log| log.len() as u64)
 }
 
 /// Whether `report` has a log without the entry that `holder` has at this index.
@@ -52,32 +51,13 @@ fn commit(turn: &Turn) -> Option<u64> {
     turn.after.commit_index().filter(|_| is_raised && turn.before.is_leader())
 }
 
-fn votes_twice(turns: &Turns, index: usize) -> Option<Finding> {
-    let turn = &turns.all[index];
-    let term = turn.after.term().filter(|term| turn.before.term() == Some(*term))?;
-    let first = turn.before.voted_for()?;
-    let server = turns.name(turn.server);
-    let mistake = match turn.after.voted_for() {
-        Some(second) if second != first => {
-            let second = turn.after.json("votedFor")?;
-            format!("{server} voted for {second}, although it had already voted in term {term}.")
-        }
-        // A design may drop its vote once the term has a leader.
-        None if turn.after.leader().is_none() && !turn.after.is_leader() => {
-            format!("{server} forgot its vote, although it was still in term {term}.")
-        }
-        Some(_) | None => return None,
-    };
-    let question = "When may a server give up its vote, and when must it keep it?";
-    Some(Finding { turn: index, mistake, question, clue: Clue::Changed("votedFor") })
-}
-
 fn votes_for_stale_log(turns: &Turns, index: usize) -> Option<Finding> {
-    let turn = Some(&turns.all[index]).filter(|it| it.changes("votedFor") || it.changes("term"))?;
+    let turn = &turns.all[index];
+    let vote = turn.vote.filter(|vote| vote.is_certain)?;
     let (_, sender) = turns.received(turn)?;
     let candidate = turns.name(sender.server);
     let end = |report: &Report| (term_at(report, length(report)), length(report));
-    if turn.after.voted_for()? != candidate || end(&turn.after) <= end(&sender.after) {
+    if vote.candidate != sender.server || end(&turn.after) <= end(&sender.after) {
         return None;
     }
     // Such a vote is harmless where an entry is committed only once every server has it.
@@ -92,27 +72,6 @@ fn votes_for_stale_log(turns: &Turns, index: usize) -> Option<Finding> {
     Some(Finding { turn: index, mistake, question, clue: Clue::Changed("votedFor") })
 }
 
-fn leads_without_majority(turns: &Turns, index: usize) -> Option<Finding> {
-    let turn =
-        Some(&turns.all[index]).filter(|it| it.after.is_leader() && !it.before.is_leader())?;
-    let (server, term) = (turns.name(turn.server), turn.after.term()?);
-    turn.after.voted_for()?;
-    let is_vote = |it: &Turn| {
-        it.after.term() == Some(term) && it.after.voted_for().is_some_and(|name| name == server)
-    };
-    let has_voted = |voter| turns.all[..=index].iter().any(|it| it.server == voter && is_vote(it));
-    let votes = turns.servers.iter().filter(|voter| has_voted(**voter)).count();
-    (votes < turns.majority()).then(|| {
-        let servers = turns.servers.len();
-        let mistake = format!(
-            "{server} became the leader, although only {votes} of {servers} servers had voted for \
-             it in term {term}."
-        );
-        let question = "Which votes did the candidate count, and were they from different servers and of this term?";
-Finding { turn: index, mistake, question, clue: Clue::Changed("role") }
-    })
-}
-
 fn replicates_without_leading(turns: &Turns, index: usize) -> Option<Finding> {
     let turn =
         Some(&turns.all[index]).filter(|it| !it.before.is_leader() && !it.after.is_leader())?;
@@ -123,6 +82,23 @@ fn replicates_without_leading(turns: &Turns, index: usize) -> Option<Finding> {
     let question =
         "What made the server send this, and should that have ended with its leadership?";
     Some(Finding { turn: index, mistake, question, clue: Clue::Sent(message.clone()) })
+}
+
+fn obeys_old_leader(turns: &Turns, index: usize) -> Option<Finding> {
+    let turn = &turns.all[index];
+    let reply = confirmation(turn)?;
+    let (message, sender) = turns.received(turn)?;
+    let (old, term) = (message.term()?, turn.before.term()?);
+    if term <= old || last_index(message).is_none() {
+        return None;
+    }
+    let (server, leader) = (turns.name(turn.server), turns.name(sender.server));
+    let mistake = format!(
+        "{server} accepted {} of term {old} from {leader}, although it was already in term {term}.",
+        message.kind()
+    );
+    let question = "What must a server do with a message from an earlier term?";
+    Some(Finding { turn: index, mistake, question, clue: Clue::Sent(reply.clone()) })
 }
 
 fn confirms_missing_entry(turns: &Turns, index: usize) -> Option<Finding> {
@@ -167,7 +143,7 @@ fn removes_matching_entry(turns: &Turns, index: usize) -> Option<Finding> {
         let mistake =
             format!("{server} removed entry {first}, although its leader {leader} has it too.");
         let question = "When does an entry conflict with the leader's, and what if this message is an old one?";
-Finding { turn: index, mistake, question, clue: Clue::Changed("log") }
+        Finding { turn: index, mistake, question, clue: Clue::Changed("log") }
     })
 }
 
@@ -185,7 +161,7 @@ fn commits_unconfirmed_entry(turns: &Turns, index: usize) -> Option<Finding> {
              that entry."
         );
         let question = "What does the leader believe that the follower has, and in which term did it learn that?";
-Finding { turn: index, mistake, question, clue: Clue::Changed("commitIndex") }
+        Finding { turn: index, mistake, question, clue: Clue::Changed("commitIndex") }
     })
 }
 

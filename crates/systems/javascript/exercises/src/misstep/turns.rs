@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use javascript_model::{Json, Message, Node, Note, Report, ServerNote};
+use javascript_model::{Json, Message, Node, Note, Report, ServerNote, Vote, VoteWatch};
 use protocol::NodeId;
 use sim::{Choice, Event, World};
 use system_api::Cluster;
@@ -20,6 +20,7 @@ pub(super) struct Turn {
     pub(super) before: Report,
     pub(super) after: Report,
     pub(super) sent: Vec<Message>,
+    pub(super) vote: Option<Vote>,
     /// Whether one of those messages has arrived.
     pub(super) is_heard: bool,
 }
@@ -44,6 +45,7 @@ pub(super) struct Turns {
     /// The reply that a client has received in the last step, and the index of its turn.
     pub(super) final_reply: Option<(usize, Message)>,
     names: BTreeMap<NodeId, String>,
+    votes: VoteWatch,
     /// For each sender, receiver and message, the index of the first turn that sent it.
     senders: BTreeMap<(NodeId, NodeId, Json), usize>,
 }
@@ -138,6 +140,7 @@ impl Turns {
             after: state.report().clone(),
             input,
             sent,
+            vote: self.votes.observe(world, &player.events),
             is_heard: false,
         });
     }

@@ -5,19 +5,19 @@ use super::{
     assert_fails, assert_other_raft_passes, assert_passes, edit, step, without_log_invariants,
 };
 
-const FIGURE_2: &str = include_str!("programs/figure-2.js");
+pub(super) const FIGURE_2: &str = include_str!("programs/figure-2.js");
 const PRE_VOTE: &str = include_str!("programs/pre-vote.js");
 const SNAPSHOTS: &str = include_str!("programs/snapshots.js");
 const STICKY: &str = include_str!("programs/sticky.js");
 const TICKER: &str = include_str!("programs/ticker.js");
 const COUNTING_TICKS: &str = include_str!("programs/counting-ticks.js");
-const PAXOS: &str = include_str!("programs/paxos.js");
+pub(super) const PAXOS: &str = include_str!("programs/paxos.js");
 const BROADCAST: &str = include_str!("programs/broadcast.js");
 
 /// Texts, each with its replacement.
-type Edits<'a> = &'a [(&'a str, &'a str)];
+pub(super) type Edits<'a> = &'a [(&'a str, &'a str)];
 
-fn edits(code: &str, edits: Edits<'_>) -> String {
+pub(super) fn edits(code: &str, edits: Edits<'_>) -> String {
     edits.iter().fold(code.to_owned(), |code, (find, replace)| edit(&code, find, replace))
 }
 

@@ -1,0 +1,151 @@
+//! The rules of Raft's elections (§5.2). The votes in them are those that the messages show.
+
+use javascript_model::Vote;
+use protocol::{NodeId, NodeSet};
+use view_model::format_duration;
+
+use super::turns::{Input, Turn, Turns};
+use super::{Clue, Finding, Rule};
+
+pub(super) const RULES: &[Rule] = &[votes_twice, changes_vote, leads_without_majority];
+
+const KEEP_VOTE: &str = "When may a server give up its vote, and when must it keep it?";
+/// Campaigns that begin this close together cross each other in the network.
+const SIMULTANEOUS_US: u64 = 15_000;
+/// With random timeouts, this many equal ones in a row do not happen.
+const EQUAL_TIMEOUTS: usize = 3;
+
+/// A server gives a second vote in one term. The misstep is where it lost track of the first.
+fn votes_twice(turns: &Turns, index: usize) -> Option<Finding> {
+    let certain = |at: usize| turns.all[at].vote.filter(|vote| vote.is_certain);
+    let second = certain(index)?;
+    let Vote { voter, term, .. } = second;
+    let (first_index, first) = (0..index).rev().find_map(|at| {
+        let vote = certain(at).filter(|vote| (vote.voter, vote.term) == (voter, term))?;
+        Some((at, vote))
+    })?;
+    if first.candidate == second.candidate {
+        return None;
+    }
+    let server = turns.name(voter);
+    let [one, other] = [first, second].map(|vote| candidate_name(turns, vote));
+    let votes = format!("{server} voted for {one} and then for {other} in term {term}");
+    let name = turns.name(first.candidate);
+    let has_vote = |at: &usize| turns.all[*at].after.voted_for().is_some_and(|own| own == name);
+    // A program may keep its vote under another name, or as a number.
+    let is_reported = turns.all.iter().any(|turn| turn.after.get("votedFor").is_some())
+        && turns.all[first_index]
+            .after
+            .json("votedFor")
+            .is_none_or(|vote| vote.as_text().is_some());
+    if is_reported && !has_vote(&first_index) {
+        let mistake = format!("{votes}: it had not recorded the first vote in votedFor.");
+        let question =
+            "What does a server have to remember when it votes, and where does the code do that?";
+        let clue = sent_by(&turns.all[first_index]);
+        return Some(Finding { turn: first_index, mistake, question, clue });
+    }
+    let mut between = (first_index + 1..index).filter(|at| turns.all[*at].server == voter);
+    if is_reported && let Some(lost) = between.find(|at| !has_vote(at)) {
+        let mistake = format!(
+            "{server} forgot its vote for {one} in term {term}, and later voted for {other} in \
+             that term too."
+        );
+        let clue = Clue::Changed("votedFor");
+        return Some(Finding { turn: lost, mistake, question: KEEP_VOTE, clue });
+    }
+    let question = "What does the server check before it grants a vote?";
+    let clue = sent_by(&turns.all[index]);
+    Some(Finding { turn: index, mistake: format!("{votes}."), question, clue })
+}
+
+fn candidate_name(turns: &Turns, vote: Vote) -> &str {
+    if vote.candidate == vote.voter { "itself" } else { turns.name(vote.candidate) }
+}
+
+/// The line that sent the vote of a turn, or its request for votes.
+fn sent_by(turn: &Turn) -> Clue {
+    turn.sent.first().cloned().map_or(Clue::Changed("votedFor"), Clue::Sent)
+}
+
+/// A server overwrites or clears `votedFor` within a term, without giving a second vote yet.
+fn changes_vote(turns: &Turns, index: usize) -> Option<Finding> {
+    let turn = &turns.all[index];
+    let term = turn.after.term().filter(|term| turn.before.term() == Some(*term))?;
+    let first = turn.before.json("votedFor")?;
+    // A design may drop its vote once the term has a leader.
+    let has_leader = turn.after.leader().is_some() || turn.after.is_leader();
+    if !turn.changes("votedFor") || has_leader {
+        return None;
+    }
+    let server = turns.name(turn.server);
+    let mistake = match turn.after.json("votedFor") {
+        Some(second) => format!(
+            "{server} changed votedFor from {first} to {second}, although it was still in term \
+             {term}."
+        ),
+        None => format!("{server} forgot its vote, although it was still in term {term}."),
+    };
+    Some(Finding { turn: index, mistake, question: KEEP_VOTE, clue: Clue::Changed("votedFor") })
+}
+
+fn leads_without_majority(turns: &Turns, index: usize) -> Option<Finding> {
+    let turn = &turns.all[index];
+    if turn.before.is_leader() || !turn.after.is_leader() {
+        return None;
+    }
+    let term = turn.after.term()?;
+    let votes = turns.all[..=index].iter().filter_map(|earlier| earlier.vote);
+    // A reply that may be a vote counts as one, so that the number is never too low.
+    let votes = votes.filter(|vote| (vote.candidate, vote.term) == (turn.server, term));
+    let count = votes.map(|vote| vote.voter).collect::<NodeSet>().count();
+    if count == 0 || turns.majority() as u64 <= count {
+        return None;
+    }
+    let (server, servers) = (turns.name(turn.server), turns.servers.len());
+    let mistake = format!(
+        "{server} became the leader, although only {count} of {servers} servers had voted for it \
+         in term {term}."
+    );
+    let question = "Which votes did the candidate count, and were they from different servers and of this term?";
+    Some(Finding { turn: index, mistake, question, clue: Clue::Changed("role") })
+}
+
+/// The run ends without a leader, because two candidates keep timing out together.
+pub(super) fn splits_every_vote(turns: &Turns) -> Option<Finding> {
+    let index = turns.all.iter().rposition(is_campaign)?;
+    let last = &turns.all[index];
+    let own = last_campaigns(turns, last.server)?;
+    let timeout_us = own[0] - own[1];
+    let is_fixed = own.windows(2).all(|pair| (pair[0] - pair[1]).abs_diff(timeout_us) < 1_000);
+    let oldest_us = own[EQUAL_TIMEOUTS];
+    let has_leader = turns.all.iter().any(|turn| oldest_us <= turn.at_us && turn.after.is_leader());
+    if !is_fixed || has_leader {
+        return None;
+    }
+    let is_rival = |server: &&NodeId| {
+        let is_close = |(one, other): (&u64, &u64)| one.abs_diff(*other) <= SIMULTANEOUS_US;
+        let times = last_campaigns(turns, **server).filter(|_| **server != last.server);
+        times.is_some_and(|times| own.iter().zip(&times).all(is_close))
+    };
+    let rival = turns.name(*turns.servers.iter().find(is_rival)?);
+    let mistake = format!(
+        "{} timed out every {}, always together with {rival}, so each voted for itself.",
+        turns.name(last.server),
+        format_duration(timeout_us / 1_000 * 1_000),
+    );
+    let question = "What keeps two servers from timing out together again? Make the timeout random, as in node.setTimer(\"election\", 150, 300).";
+    Some(Finding { turn: index, mistake, question, clue: Clue::SetTimer })
+}
+
+fn is_campaign(turn: &Turn) -> bool {
+    let votes_for_itself = turn.vote.is_some_and(|vote| vote.candidate == turn.server);
+    votes_for_itself && matches!(turn.input, Input::Timer(_))
+}
+
+/// When a server began its last campaigns, from the latest. `None` if it has had too few.
+fn last_campaigns(turns: &Turns, server: NodeId) -> Option<Vec<u64>> {
+    let own = turns.all.iter().rev().filter(|turn| turn.server == server && is_campaign(turn));
+    let times: Vec<u64> = own.take(EQUAL_TIMEOUTS + 1).map(|turn| turn.at_us).collect();
+    (EQUAL_TIMEOUTS < times.len()).then_some(times)
+}
