@@ -419,6 +419,36 @@ fn raft_with_elections_earns_heartbeats() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
+fn feedback_skips_only_an_outgrown_step() {
+    let first = IDS.replace("'Ids'", "'First'");
+    let second = ECHO_STEP.replace("'Echo'", "'Second'\nearns = ['first']");
+    let second = second.replace("servers = 1", "servers = 1, report = 'echoes'");
+    let ahead = format!("{SILENT} function report() {{ return {{ echoes: 0 }}; }}");
+    let files = [
+        ("ahead.js", ahead.as_str()),
+        ("behind.js", COUNTER),
+        ("both/first.js", COUNTER),
+        ("both/second.js", &ahead),
+    ];
+    let table = class("outgrown", &(first + &second), &files).synod("grade lab.toml class").stdout;
+    let rows: Vec<BTreeMap<String, String>> =
+        csv::Reader::from_reader(table.as_bytes()).deserialize().map(Result::unwrap).collect();
+    let starts = [
+        "Step “Second”. Availability is violated",
+        "Step “First”. Unique Ids is violated",
+        "Step “First”. Unique Ids is violated",
+    ];
+    assert_eq!(rows.len(), starts.len());
+    for (row, start) in rows.iter().zip(starts) {
+        assert!(row["first_failure"].starts_with(start), "{row:?}");
+        let (_, sentence) = row["first_failure"].split_once("violated: ").unwrap();
+        let replay = synod(&["run", "--json", &row["link"]], "").stdout;
+        assert!(replay.contains(sentence.trim_end_matches('.')), "{row:?}");
+    }
+}
+
+#[test]
 fn script_never_replaces_the_program() {
     let exported = format!("{ECHO}\nmodule.exports = {{ onRequest }};");
     let folder = echo_class(

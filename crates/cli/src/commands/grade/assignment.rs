@@ -3,6 +3,7 @@
 use std::fmt;
 
 use exercises::{Exercise, Step, essence};
+use run_format::Program;
 use serde::{Deserialize, Serialize};
 
 /// The functions that a problem calls at its top level.
@@ -18,6 +19,8 @@ pub(super) struct Assignment {
     starter: Option<String>,
     other_starters: Vec<String>,
     problems: Vec<String>,
+    /// The keys of `report` that no earlier step asks for.
+    new_keys: Vec<String>,
 }
 
 /// Why a file of code is no answer. It is shown as the predicate of a sentence.
@@ -37,7 +40,12 @@ impl Assignment {
             Some(essence(&step.starter)).filter(|starter| solution.as_ref() != Some(starter))
         };
         let problems = exercise.steps.iter().filter_map(|step| step.program("").problem);
+        let earlier = exercise.steps.iter().take_while(|other| other.id != step.id);
+        let earlier_keys: Vec<String> = earlier.flat_map(Step::report_keys).collect();
+        let mut new_keys = step.report_keys();
+        new_keys.retain(|key| !earlier_keys.contains(key));
         Self {
+            new_keys,
             exercise_id: exercise.id.clone(),
             step_id: step.id.clone(),
             other_ids: others().map(|other| other.id.clone()).collect(),
@@ -61,6 +69,16 @@ impl Assignment {
         } else {
             None
         }
+    }
+
+    /// Whether a program names the keys that the step adds to `report`. `None` if it adds none.
+    pub(super) fn has_new_keys(&self, program: &Program) -> Option<bool> {
+        if self.new_keys.is_empty() {
+            return None;
+        }
+        let code: String = program.files.iter().map(|file| essence(&file.text)).collect();
+        let code = code.to_lowercase();
+        Some(self.new_keys.iter().all(|key| code.contains(key)))
     }
 
     pub(super) fn is_other_starter(&self, code: &str) -> bool {

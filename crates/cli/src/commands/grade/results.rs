@@ -49,6 +49,14 @@ impl Grade<'_> {
         self.steps.iter().find_map(StepResult::no_verdict_reason)
     }
 
+    /// The failed step that the student was working on: the first that they have not outgrown.
+    pub(super) fn current_step(&self) -> Option<&StepResult<'_>> {
+        self.steps.iter().find(|result| {
+            let is_outgrown = self.steps.iter().any(|later| later.replaces(result));
+            result.has_failed() && !is_outgrown
+        })
+    }
+
     /// Why a teacher should look at the submission, with the gravest reason first.
     pub(super) fn review(&self) -> Vec<String> {
         let mut doubts: Vec<Doubt> = self.steps.iter().flat_map(StepResult::doubts).collect();
@@ -90,6 +98,8 @@ pub(super) struct StepResult<'a> {
     paths: Vec<PathBuf>,
     /// The doubts about the choice and the reading of that program.
     doubts: Vec<Doubt>,
+    /// Whether that program names the keys that the step adds to `report`, if it adds any.
+    has_new_keys: Option<bool>,
     /// Every check in it has a final status.
     pub(super) report: Report,
     /// The limit that has ended the checks early.
@@ -114,8 +124,8 @@ impl<'a> StepResult<'a> {
                 None => check.status = Status::NoVerdict(reason.clone()),
             }
         }
-        let Outcome { paths, doubts, .. } = outcome;
-        Self { step, earned_by: None, paths, doubts, report, stopped, replays }
+        let Outcome { paths, doubts, has_new_keys, .. } = outcome;
+        Self { step, earned_by: None, paths, doubts, has_new_keys, report, stopped, replays }
     }
 
     /// The result of a step that the pass of a later one has earned.
@@ -130,6 +140,7 @@ impl<'a> StepResult<'a> {
             earned_by: Some(later.step),
             paths: later.paths.clone(),
             doubts: Vec::new(),
+            has_new_keys: None,
             report,
             stopped: None,
             replays: Vec::new(),
@@ -139,6 +150,21 @@ impl<'a> StepResult<'a> {
     /// Whether it has passed, and so earns this earlier step.
     pub(super) fn earns(&self, earlier: &Step) -> bool {
         self.step.earns.contains(&earlier.id) && self.verdict() == Verdict::Passed
+    }
+
+    /// Whether it is a failed attempt to earn this earlier step, with the same program. Such a
+    /// program fails the earlier step by design, which tells the student nothing.
+    fn replaces(&self, earlier: &Self) -> bool {
+        let passes_a_check = self.report.checks.iter().any(|check| check.status == Status::Passed);
+        let is_attempt = self.has_new_keys.unwrap_or(passes_a_check);
+        self.step.earns.contains(&earlier.step.id)
+            && self.paths == earlier.paths
+            && is_attempt
+            && self.has_failed()
+    }
+
+    fn has_failed(&self) -> bool {
+        self.failures().next().is_some()
     }
 
     /// The main file, if the program could be read.

@@ -56,13 +56,18 @@ fn details_of(grade: &Grade<'_>) -> [String; 8] {
     for result in &grade.steps {
         failed.extend(result.failures().map(|(check, ..)| title(result, check)));
     }
-    let first = grade.steps.iter().find_map(|result| result.failures().next());
+    let current = grade.current_step();
+    let first = current.and_then(|result| result.failures().next());
+    let step = match current {
+        Some(result) if 1 < grade.steps.len() => format!("Step “{}”. ", result.step.title),
+        Some(_) | None => String::new(),
+    };
     let replay = first.map(|(_, _, replay)| replay);
     let mut files: Vec<String> = grade.steps.iter().filter_map(StepResult::file).collect();
     files.dedup();
     [
         failed.join("; "),
-        first.map(|(_, failure, _)| describe(failure)).unwrap_or_default(),
+        first.map(|(_, failure, _)| step + &describe(failure)).unwrap_or_default(),
         grade.no_verdict_reason().unwrap_or_default().to_owned(),
         files.join("; "),
         replay.and_then(|replay| shown(replay.file.as_ref())).unwrap_or_default(),

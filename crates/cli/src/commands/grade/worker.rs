@@ -87,6 +87,8 @@ pub(super) struct Outcome {
     pub(super) paths: Vec<PathBuf>,
     /// The doubts about that program.
     pub(super) doubts: Vec<Doubt>,
+    /// See [`Assignment::has_new_keys`].
+    pub(super) has_new_keys: Option<bool>,
     /// The first checks, or all.
     pub(super) checks: Vec<Checked>,
     /// Why the other checks have not ended.
@@ -112,7 +114,7 @@ pub(super) enum Interruption {
 #[derive(Serialize, Deserialize)]
 #[serde(untagged)]
 enum Event {
-    Read { paths: Vec<OsString>, doubts: Vec<Doubt> },
+    Read { paths: Vec<OsString>, doubts: Vec<Doubt>, has_new_keys: Option<bool> },
     Progress { runs: u32, shrink_attempt: Option<u32> },
     Failing { unshrunk: Box<Checked> },
     Checked { checked: Box<Checked> },
@@ -136,9 +138,10 @@ pub(super) fn run(
         let events = serde_json::Deserializer::from_reader(stdout).into_iter();
         for event in events.map_while(Result::ok) {
             match event {
-                Event::Read { paths, doubts } => {
+                Event::Read { paths, doubts, has_new_keys } => {
                     outcome.paths = paths.into_iter().map(PathBuf::from).collect();
                     outcome.doubts = doubts;
+                    outcome.has_new_keys = has_new_keys;
                 }
                 Event::Progress { runs, shrink_attempt } => advance(runs, shrink_attempt),
                 Event::Failing { unshrunk } => failing = Some(*unshrunk),
@@ -192,7 +195,8 @@ pub(crate) fn serve(out: &mut dyn Write) -> Result<(), Failure> {
     let checker = match search.answer() {
         Ok(Answer { program, paths, doubts }) => {
             let paths = paths.into_iter().map(PathBuf::into_os_string).collect();
-            send(&Event::Read { paths, doubts }, out)?;
+            let has_new_keys = assignment.has_new_keys(&program);
+            send(&Event::Read { paths, doubts, has_new_keys }, out)?;
             request.program = Program { step: request.program.step, ..program };
             Checker::new(request)
         }

@@ -169,6 +169,12 @@ impl Step {
         Ok(step)
     }
 
+    /// The keys that its task asks `report` for, in lower case.
+    pub fn report_keys(&self) -> Vec<String> {
+        let words = setting(&self.run, "report").unwrap_or_default().split([' ', ',']);
+        words.filter(|word| !word.is_empty()).map(str::to_lowercase).collect()
+    }
+
     /// This code as a program for the step, with the step's problem.
     pub fn program(&self, code: &str) -> Program {
         let problem = self.run.program.as_ref().and_then(|it| it.problem.clone());
