@@ -15,6 +15,7 @@ use javascript_wire::{Boot, Clocks, Effect, Failure, FailureKind, Location, limi
 
 use crate::interface::{Callbacks, Disk, Library, Modules, Stdio, Timers, imports};
 use crate::journal::Journal;
+use crate::source;
 use crate::text::{grouped, megabytes};
 use crate::work::Work;
 
@@ -248,6 +249,9 @@ impl HostHooks for Host {
 
 impl JobExecutor for Host {
     fn enqueue_job(self: Rc<Self>, job: Job, context: &mut Context) {
+        if source::move_factory(context) {
+            return;
+        }
         let job = if let Job::PromiseJob(job) = job {
             job
         } else if let Job::AsyncJob(job) = job {

@@ -5,6 +5,7 @@ mod errors;
 mod generated;
 mod harness;
 mod interface;
+mod isolation;
 mod library;
 mod limits;
 mod maelstrom;

@@ -1,6 +1,6 @@
 //! Turns the text of a file into code that counts its own work.
 //!
-//! Every node and every restart parses that code again, because boa ties compiled code to one context.
+//! That happens once for each text. Most files are also compiled only once (`shared`).
 //!
 //! Boa's parser reads the file (`syntax`), and passes over its `tree` edit the text: `counters`
 //! counts work, `stores` records changes of objects, and `marks` gives errors their line.
@@ -25,6 +25,7 @@ mod mistakes;
 mod nesting;
 mod receivers;
 mod runtime;
+mod shared;
 mod sites;
 mod stores;
 mod syntax;
@@ -33,12 +34,13 @@ mod tree;
 mod typescript;
 mod workarounds;
 
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::collections::VecDeque;
+use std::mem::ManuallyDrop;
 use std::path::Path;
 use std::rc::Rc;
 
-use boa_engine::{Context, JsError, JsObject, JsResult, Module, Script, Source};
+use boa_engine::{Context, JsError, JsObject, JsResult, JsValue, Module, Script, Source};
 use javascript_wire::{Failure, FailureKind, Location};
 
 use self::edit::Edits;
@@ -47,6 +49,7 @@ pub use self::links::Import;
 use self::links::Links;
 use self::runtime::MARK;
 pub(crate) use self::runtime::{DECLARED, install};
+pub(crate) use self::shared::move_factory;
 use self::sites::Site;
 pub(crate) use self::sites::clarify;
 use self::syntax::SyntaxError;
@@ -74,6 +77,10 @@ pub(crate) struct Prepared {
     name: String,
     pub(crate) format: Format,
     code: String,
+    /// Whether the code is a factory that all nodes share.
+    is_shared: bool,
+    /// That factory, once a node has compiled it.
+    factory: OnceCell<JsObject>,
     /// Each with its offset in the code.
     sites: Vec<(usize, Site)>,
     /// Whether the journal learns of all its stores.
@@ -91,9 +98,20 @@ impl Prepared {
 
     /// A `CommonJS` file, as a function of [`PARAMETERS`] that returns the declared [`HANDLERS`].
     pub(crate) fn function(&self, context: &mut Context) -> JsResult<JsObject> {
+        if !self.is_shared {
+            return self.evaluate(context)?.to_object(context);
+        }
+        if let Some(factory) = self.factory.get() {
+            return shared::call(factory, context)?.to_object(context);
+        }
+        let factory = shared::in_blank_realm(context, |context| self.evaluate(context))?;
+        let factory = factory.to_object(context)?;
+        shared::call(self.factory.get_or_init(|| factory), context)?.to_object(context)
+    }
+
+    fn evaluate(&self, context: &mut Context) -> JsResult<JsValue> {
         let source = Source::from_bytes(&self.code).with_path(Path::new(&self.name));
-        let script = Script::parse(source, None, context).map_err(|_| self.invalid(context))?;
-        script.evaluate(context)?.to_object(context)
+        Script::parse(source, None, context).map_err(|_| self.invalid(context))?.evaluate(context)
     }
 
     /// An ES module, which ends by putting its [`HANDLERS`] into [`DECLARED`] of `import.meta`.
@@ -112,8 +130,9 @@ type Outcome = Flow<Rc<Prepared>>;
 
 thread_local! {
     /// Every node, restart and seed begins with the same names and texts.
-    static CACHE: RefCell<VecDeque<(String, String, Outcome)>> =
-        const { RefCell::new(VecDeque::new()) };
+    /// Like the sandboxes, it may outlive boa's heap.
+    static CACHE: ManuallyDrop<RefCell<VecDeque<(String, String, Outcome)>>> =
+        const { ManuallyDrop::new(RefCell::new(VecDeque::new())) };
 }
 
 /// Prepares the file with this index, and stops the node if that is not possible.
@@ -154,7 +173,8 @@ fn failure(file: &str, SyntaxError { message, line, is_unsupported }: SyntaxErro
 }
 
 fn cached(name: &str, text: &str) -> Outcome {
-    CACHE.with_borrow_mut(|cache| {
+    CACHE.with(|cache| {
+        let mut cache = cache.borrow_mut();
         if let Some((.., prepared)) = cache.iter().find(|it| it.0 == name && it.1 == text) {
             return prepared.clone();
         }
@@ -178,13 +198,16 @@ fn prepare(name: &str, text: &str) -> Outcome {
     hoisting::insert(&tree, &mut edits)?;
     workarounds::insert(&tree, &mut edits)?;
 
-    let (header, footer) = frame(&tree);
+    let is_shared = tree.root.format() == Format::CommonJs && shared::is_possible(&tree);
+    let (header, footer) = frame(&tree, is_shared);
     let start = header.len();
     let edited = edits.apply(&tree.tokens, header);
     Flow::Continue(Rc::new(Prepared {
         name: name.to_owned(),
         format: tree.root.format(),
         code: format!("{}\n;{footer}", edited.text),
+        is_shared,
+        factory: OnceCell::new(),
         sites: sites::locate(sites, &edited, start),
         records_stores: stores.are_recorded,
         links: Links::of(&tree),
@@ -193,10 +216,14 @@ fn prepare(name: &str, text: &str) -> Outcome {
 }
 
 /// The code before and after the file.
-fn frame(tree: &Tree<'_>) -> (String, String) {
+fn frame(tree: &Tree<'_>, is_shared: bool) -> (String, String) {
     let handlers =
         HANDLERS.map(|it| format!("{it}:typeof {it}=='undefined'?void 0:{it}")).join(",");
     match tree.root.format() {
+        Format::CommonJs if is_shared => (
+            format!("({MARK}=>{{{}return function({PARAMETERS}){{", shared::ENTER),
+            format!("return{{{handlers}}}}}}})"),
+        ),
         Format::CommonJs => {
             (format!("({MARK}=>function({PARAMETERS}){{"), format!("return{{{handlers}}}}})()"))
         }
