@@ -144,8 +144,8 @@ fn forgets_acceptance(turns: &Turns, index: usize) -> Option<Finding> {
     let turn = &turns.all[index];
     turn.before.get("accepted").filter(|accepted| !accepted.is_null())?;
     let has_acceptance = turn.after.get("accepted").is_some_and(|accepted| !accepted.is_null());
-    // A server that knows the decision may drop the rest, but not as it makes a promise.
-    if has_acceptance || !turn.changes("promised") || turn.after.decided().is_some() {
+    // A server may drop its state as it learns the decision, but not as it makes a promise.
+    if has_acceptance || !turn.changes("promised") || turn.changes("decided") {
         return None;
     }
     let mistake = format!("{} forgot what it had accepted.", turns.name(turn.server));
