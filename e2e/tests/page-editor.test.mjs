@@ -144,7 +144,7 @@ test("a failure leads to its first wrong step, and the caption follows the edits
   await page.waitForSelector("#checks-status:has-text('failed')", { timeout: 6 * TIMEOUT_MS });
   const mistake = /on Vote from s\d, s\d became the leader, although only 2 of 4 servers had voted/;
   assert.match(await page.innerText(".misstep"), mistake);
-  assert.match(await page.innerText(".caption-row .headline"), /^s\d became the leader, although only 2 of 4/);
+  assert.match(await page.innerText(".caption-row .headline"), /^s\d took 2 of 4 votes for a majority/);
   assert.match(await page.innerText(".code-marker"), /changes role \(a guess\)/);
   assert.deepEqual(await page.locator(".marker-path button").allInnerTexts(), ["onVote", "countVote", "becomeLeader"]);
   assert.ok(22 <= (await visibleLines(page)), `${await visibleLines(page)} lines beside the results`);

@@ -124,7 +124,7 @@ impl Captions<'_> {
             Some(Headline::Notice { title, detail }) => {
                 return (Kind::Code, CaptionText::SlideIntro(title.into(), detail.into()));
             }
-            Some(Headline::Misstep(text)) => {
+            Some(Headline::Failure(text)) => {
                 return (Kind::Code, CaptionText::Scripted(text.into(), "".into()));
             }
             Some(Headline::Evidence) => CaptionText::Event(self.pane.data.frame.narration.clone()),

@@ -13,8 +13,8 @@ use crate::ui::intent::{Intent, WorkbenchIntent};
 pub(crate) enum Headline {
     /// The state of the code, with a line below it.
     Notice { title: String, detail: &'static str },
-    /// The first wrong step of a failure, in a sentence.
-    Misstep(String),
+    /// A failure or its first wrong step, in a sentence.
+    Failure(String),
     /// The evidence of a violation for which no step is to blame, whatever the script has said last.
     Evidence,
 }

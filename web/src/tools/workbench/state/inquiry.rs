@@ -27,6 +27,12 @@ impl<S: Store> State<S> {
         inquiry.misstep.as_ref().filter(|_| inquiry.run.program.as_ref() == Some(&self.program))
     }
 
+    /// The misstep, unless the run fails in that very step.
+    pub(crate) fn misstep_before_failure(&self) -> Option<&Misstep> {
+        let failure = self.inquiry.as_ref()?.steps;
+        self.misstep().filter(|misstep| misstep.step < failure)
+    }
+
     /// Whether the step with this number is the misstep or the failure that it led to.
     pub(crate) fn is_explained(&self, step: u64) -> bool {
         let failure = self.inquiry.as_ref().map(|it| it.steps);

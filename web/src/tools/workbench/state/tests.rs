@@ -282,6 +282,31 @@ fn failure_opens_at_violation() {
 }
 
 #[test]
+fn link_to_a_failure_shows_the_sentence_of_its_check() {
+    use catalog::exercises::{Options, Step, check};
+
+    use crate::workspace::{Headline, WorkbenchView};
+
+    test_support::with_real_engine(|| {
+        let mut step = Step::for_workload("unique-ids", &[]).unwrap();
+        step.checks.truncate(1);
+        let program = step.program("function onRequest(node, r) { node.reply(r, { id: 1 }); }");
+        let report = check(&step, &program, Options::default()).unwrap();
+        let (_, failure) = report.first_failure().unwrap();
+
+        let mut tab = Tab::held(&MemoryStore::default());
+        tab.workspace.open_link(&Link::parse(&link::encode(&failure.run)), &mut tab.fx).unwrap();
+        tab.workspace.run_code(&mut tab.fx);
+        tab.state.follow(&tab.workspace);
+        assert!(tab.state.misstep().is_some());
+        let Some(Headline::Failure(text)) = tab.state.headline(&tab.workspace) else {
+            panic!("the caption is not about the failure")
+        };
+        assert_eq!(text, failure.explanation);
+    });
+}
+
+#[test]
 fn replayed_failure_fixes_no_setting() {
     let request = |tab: &mut Tab| {
         tab.send(RunChecks);

@@ -25,10 +25,14 @@ pub(super) fn headline<S: Store>(state: &State<S>, workspace: &Workspace) -> Opt
         return None;
     }
     let step = pane.position().step;
-    if let Some(misstep) = state.misstep().filter(|_| state.is_explained(step)) {
-        return Some(Headline::Misstep(misstep.mistake.clone()));
+    // At the failure itself, the caption is the sentence of the check, and of a table of grades.
+    if let Some(misstep) = state.misstep_before_failure().filter(|misstep| misstep.step == step) {
+        return Some(Headline::Failure(misstep.mistake.clone()));
     }
     if let Some(violation) = &pane.data.frame.violation {
+        if violation.step == step && state.misstep().is_some() {
+            return Some(Headline::Failure(format!("{}.", violation.evidence)));
+        }
         return (violation.step == step).then_some(Headline::Evidence);
     }
     if state.waits_for_edit && session.at_us() == 0 {
