@@ -42,3 +42,29 @@ export async function assertNativeDigests(page) {
   const branched = await digestAt(2_000_000);
   assert.equal(`played ${played}\nrewound ${rewound}\nbranched ${branched}\n`, read("digests.txt"));
 }
+
+/**
+ * An init script that gives the page a device, and divides the seeds of each check. It keeps the workers that have not
+ * been ended in `window.liveWorkers`.
+ * @param {{ cores: number, memoryGb?: number, seedsDivisor?: number }} options
+ */
+export function watchWorkers({ cores, memoryGb = 8, seedsDivisor = 1 }) {
+  Object.defineProperties(navigator, { hardwareConcurrency: { value: cores }, deviceMemory: { value: memoryGb } });
+  const divide = (key, value) => (key === "seeds" && value ? Math.ceil(value / seedsDivisor) : value);
+  window.liveWorkers = new Set();
+  window.Worker = class extends Worker {
+    postMessage(message) {
+      if (message.request?.Checks) {
+        window.liveWorkers.add(this);
+        super.postMessage({ ...message, request: { Checks: JSON.stringify(JSON.parse(message.request.Checks), divide) } });
+      } else {
+        super.postMessage(message);
+      }
+    }
+
+    terminate() {
+      window.liveWorkers.delete(this);
+      super.terminate();
+    }
+  };
+}

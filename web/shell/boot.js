@@ -16,6 +16,10 @@ const PAGING_KEYS = ["PageDown", "PageUp"];
 const HOST_KEYS = [...PAGING_KEYS, "Escape", "ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown"];
 /** The link with which an article has started its figure. */
 const FIGURE_LINK = window.name === "synod-figure" ? location.hash : "";
+/** The memory that the engine of each worker may take: see `engine.js`. */
+const ENGINE_MB_MAX = 256;
+/** The least time between two reports of the checks. The page renders each, which must leave time for typing. */
+const REPORT_MS = 200;
 const REOPEN_AT = "synod.reopen_at_us";
 const CURRENT_ENTRY = "synod.entry";
 const NO_WEBASSEMBLY = "The simulator needs WebAssembly, which this browser blocks or lacks.";
@@ -73,7 +77,7 @@ window.synodShell = {
    * @param {string} key
    */
   passKey: (key) => tellHost({ synod: "key", key }),
-  /** Runs a model check or an experiment in a worker, and reports to `onProgress`. Returns a function that stops it. */
+  /** Runs a job of `catalog::job` in workers, and reports to `onProgress`. Returns a function that stops it. */
   startJob,
   /** Where a reopened run should pause, once, or null. */
   reopenAtUs: takeReopenAt(),
@@ -331,7 +335,10 @@ async function loadFont() {
 }
 
 function startJob(request, onProgress) {
-  let [worker, source, stopped] = [];
+  const workers = [];
+  let [source, stopped] = [];
+  // The page no longer listens once it has stopped the job.
+  const report = (progress) => stopped || onProgress(progress);
   workerScript
     .then((scripts) => {
       if (stopped) {
@@ -339,16 +346,88 @@ function startJob(request, onProgress) {
       }
       // From a blob, because only there the content policy of the page holds in the worker.
       source = URL.createObjectURL(new Blob([classic(scripts.join("\n"))], { type: "text/javascript" }));
-      worker = new Worker(source);
-      worker.onmessage = ({ data }) => onProgress(data);
-      worker.onerror = (event) => onProgress({ Failed: event.message ?? "The background worker failed" });
-      worker.postMessage({ program, parts: downloads.ready, allowed: allowedPrograms(), request });
+      // WebKit copies a module for each mention in a message, and the worker would instantiate each copy.
+      const modules = [...new Set([...downloads.ready.values()].flat())];
+      const parts = [...downloads.ready].map(([name, files]) => [name, files.map((file) => modules.indexOf(file))]);
+      const count = request.Checks ? checkWorkerCount() : 1;
+      for (let index = 0; index < count; index += 1) {
+        const worker = new Worker(source);
+        workers.push(worker);
+        worker.onmessage = ({ data }) => report(data);
+        worker.onerror = (event) => report({ Failed: event.message ?? "The background worker failed" });
+        worker.postMessage({ program, modules, parts, allowed: allowedPrograms(), request, index });
+      }
+      if (request.Checks) {
+        shareRuns(workers, report);
+      }
     })
-    .catch((error) => onProgress({ Failed: error.message }));
+    .catch((error) => report({ Failed: error.message }));
   return () => {
     stopped = true;
-    worker?.terminate();
+    workers.forEach((worker) => worker.terminate());
     URL.revokeObjectURL(source);
+  };
+}
+
+/**
+ * One for each core, as far as their engines fit into a quarter of the device's memory, and into 2 GB.
+ * @returns {number}
+ */
+function checkWorkerCount() {
+  // Only Chromium tells the memory.
+  const deviceGb = Math.min(navigator.deviceMemory ?? 4, 8);
+  const fitting = Math.floor((deviceGb * 1024) / 4 / ENGINE_MB_MAX);
+  return Math.max(1, Math.min(navigator.hardwareConcurrency ?? 1, fitting));
+}
+
+/**
+ * Gives each run of the checks to the next worker that is free, and its result to the first worker, which reports.
+ * See `exercises::CheckJob`.
+ * @param {Worker[]} workers
+ * @param {(progress: object) => void} report
+ */
+function shareRuns(workers, report) {
+  const [lead] = workers;
+  let next = 0;
+  const assign = (worker) => worker.postMessage({ run: next++ });
+  const reportLatest = throttled(report, REPORT_MS);
+  for (const worker of workers) {
+    worker.onmessage = ({ data }) => {
+      if (data.Failed !== undefined) {
+        report(data);
+      } else if (data.Checks) {
+        reportLatest(data);
+      } else if (data.played) {
+        next = Math.max(next, JSON.parse(data.played).next);
+        if (worker !== lead) {
+          lead.postMessage(data);
+        }
+        assign(worker);
+      }
+    };
+  }
+  // Each has a second run waiting, so that it is not idle while this thread is busy.
+  [...workers, ...workers].forEach(assign);
+}
+
+/**
+ * A function that calls `receive` at most once in each interval, with the latest value.
+ * @template T
+ * @param {(value: T) => void} receive
+ * @param {number} intervalMs
+ * @returns {(value: T) => void}
+ */
+function throttled(receive, intervalMs) {
+  let [latest, timer] = [];
+  let dueMs = 0;
+  const flush = () => {
+    timer = undefined;
+    dueMs = performance.now() + intervalMs;
+    receive(latest);
+  };
+  return (value) => {
+    latest = value;
+    timer ??= setTimeout(flush, dueMs - performance.now());
   };
 }
 

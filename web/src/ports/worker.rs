@@ -34,3 +34,25 @@ pub fn advance(budget: u32) -> Result<JsValue, JsValue> {
     });
     Ok(serde_wasm_bindgen::to_value(&progress)?)
 }
+
+/// See [`Job::play`].
+#[wasm_bindgen(js_name = playRun)]
+pub fn play_run(run: usize) -> Option<String> {
+    JOB.with_borrow_mut(|job| job.as_mut()?.0.play(run))
+}
+
+/// See [`Job::receive`].
+#[wasm_bindgen(js_name = receiveRun)]
+pub fn receive_run(played: &str) {
+    JOB.with_borrow_mut(|job| {
+        if let Some((job, _)) = job {
+            job.receive(played);
+        }
+    });
+}
+
+/// See [`Job::is_waiting`].
+#[wasm_bindgen(js_name = isWaitingForRun)]
+pub fn is_waiting_for_run() -> bool {
+    JOB.with_borrow(|job| job.as_ref().is_some_and(|(job, _)| job.is_waiting()))
+}

@@ -2,7 +2,10 @@
 //!
 //! The page sends one [`Request`]. The worker then calls [`Job::advance`] repeatedly, and sends each
 //! [`JobProgress`] back. The page cancels a job by terminating the worker.
+//!
+//! Several workers share the checks of a user's node: see [`exercises::CheckJob`].
 
+use exercises::CheckJob;
 use serde::{Deserialize, Serialize};
 
 use crate::batch::{Batch, Outcome};
@@ -35,8 +38,13 @@ pub enum JobProgress {
     ModelCheck(ModelCheckProgress),
     /// The index and outcome of each run that has finished since the previous message.
     Batch(Vec<(usize, Outcome)>),
-    /// The state of the checks of a user's node, for [`exercises::Report::from_json`].
-    Checks(String),
+    /// The state of the checks of a user's node.
+    Checks {
+        /// For [`exercises::Report::from_json`].
+        report: String,
+        /// The real time since they started.
+        elapsed_ms: u64,
+    },
     /// An error message for the user. The scripts in `web/shell` also send this variant.
     Failed(String),
 }
@@ -50,6 +58,17 @@ trait Work {
     /// Runs one slice, and returns its progress, if any, and whether it was the last.
     fn advance(&mut self, budget: u32, elapsed_ms: &dyn Fn() -> u64)
     -> (Option<JobProgress>, bool);
+
+    // Only the checks are shared between workers. As methods, these too stay in their part.
+    fn play(&mut self, _run: usize) -> Option<String> {
+        None
+    }
+
+    fn receive(&mut self, _played: &str) {}
+
+    fn is_waiting(&self) -> bool {
+        false
+    }
 }
 
 type Start<R> = fn(&R) -> Result<Box<dyn Work>, String>;
@@ -82,7 +101,7 @@ impl Job {
             Request::Checks(request) => in_part!(
                 javascript,
                 fn checks_job() -> Start<str> {
-                    |request| Ok(Box::new(Checks(exercises::start_job(request)?)))
+                    |request| Ok(Box::new(CheckJob::new(request)?))
                 }
             )
             .map(|start| start(request)),
@@ -97,6 +116,23 @@ impl Job {
         let (progress, is_last) = self.0.as_mut()?.advance(budget, &elapsed_ms);
         self.0.take_if(|_| is_last);
         progress
+    }
+
+    /// See [`CheckJob::play`]. No other job has runs to share.
+    pub fn play(&mut self, run: usize) -> Option<String> {
+        self.0.as_mut()?.play(run)
+    }
+
+    /// See [`CheckJob::receive`].
+    pub fn receive(&mut self, played: &str) {
+        if let Some(work) = &mut self.0 {
+            work.receive(played);
+        }
+    }
+
+    /// See [`CheckJob::is_waiting`].
+    pub fn is_waiting(&self) -> bool {
+        self.0.as_ref().is_some_and(|work| work.is_waiting())
     }
 }
 
@@ -134,13 +170,22 @@ impl Work for BatchRuns {
     }
 }
 
-/// The reports of the checks of a user's node, one after each run.
-struct Checks(Box<dyn Iterator<Item = String>>);
+impl Work for CheckJob {
+    fn advance(&mut self, _: u32, elapsed_ms: &dyn Fn() -> u64) -> (Option<JobProgress>, bool) {
+        let Some(report) = self.advance() else { return (None, true) };
+        let progress = JobProgress::Checks { report: report.to_json(), elapsed_ms: elapsed_ms() };
+        (Some(progress), report.is_finished())
+    }
 
-impl Work for Checks {
-    fn advance(&mut self, _: u32, _: &dyn Fn() -> u64) -> (Option<JobProgress>, bool) {
-        let report = self.0.next();
-        let is_last = report.is_none();
-        (report.map(JobProgress::Checks), is_last)
+    fn play(&mut self, run: usize) -> Option<String> {
+        self.play(run)
+    }
+
+    fn receive(&mut self, played: &str) {
+        self.receive(played);
+    }
+
+    fn is_waiting(&self) -> bool {
+        self.is_waiting()
     }
 }

@@ -1,9 +1,12 @@
 //! The results of "Run checks" for one step.
 
+mod pace;
+
 use catalog::exercises::{CheckRequest, Report, Status, Step};
 use catalog::job::{JobProgress, Request};
 use run_format::{Program, SavedRun};
 
+use self::pace::Pace;
 use crate::ui::effect::{Effect, Effects, JobKind};
 
 /// How far the worker is.
@@ -24,6 +27,7 @@ pub(super) struct Checks {
     pub(super) phase: Phase,
     /// The index of the check whose failure was opened last.
     pub(super) replayed: Option<usize>,
+    pace: Pace,
 }
 
 /// The failure that the page has opened, and the run that the user had before.
@@ -55,24 +59,40 @@ impl Checks {
             report: Report::waiting(&step.checks),
             phase: Phase::Running,
             replayed: None,
+            pace: Pace::default(),
         }
     }
 
     pub(super) fn update(&mut self, progress: JobProgress) {
         let report = match progress {
-            JobProgress::Checks(json) => Report::from_json(&json),
+            JobProgress::Checks { report, elapsed_ms } => {
+                Report::from_json(&report).map(|report| (report, elapsed_ms))
+            }
             JobProgress::Failed(error) => Err(error),
             JobProgress::ModelCheck(_) | JobProgress::Batch(_) => {
                 unreachable!("the worker of the checks has no other job")
             }
         };
         match report {
-            Ok(report) => {
+            Ok((report, elapsed_ms)) => {
+                self.pace.record(elapsed_ms, report.checks.iter().map(|check| check.passed).sum());
                 self.phase = if report.is_finished() { Phase::Finished } else { Phase::Running };
                 self.report = report;
             }
             Err(error) => self.phase = Phase::Aborted(error),
         }
+    }
+
+    /// How long the remaining runs will take, such as `about 40 s left`, once that can be told.
+    pub(super) fn time_left(&self) -> Option<String> {
+        // The number of runs says nothing about the time that shrinking takes.
+        let is_shrinking =
+            self.report.checks.iter().any(|check| matches!(check.status, Status::Shrinking(_)));
+        if self.phase != Phase::Running || is_shrinking {
+            return None;
+        }
+        let (done, total) = self.report.progress();
+        self.pace.time_left(total - done)
     }
 
     pub(super) fn stop(&mut self) {

@@ -1,11 +1,14 @@
 //! Runs the checks of a step in order, in slices that are short enough to report progress.
 
+mod job;
+
 use std::ops::Range;
 
 use javascript_model::{ReportedKeys, uses_maelstrom, with_program};
 use run_format::{Program, SavedRun};
 use serde::{Deserialize, Serialize};
 
+pub use self::job::CheckJob;
 use crate::player::{Player, Verdict};
 use crate::shrink::{self, Shrink};
 use crate::{
@@ -67,7 +70,7 @@ impl CheckRequest {
         Self { checks: step.checks.clone(), program: program.clone(), options: Options::default() }
     }
 
-    /// The request as [`start_job`] takes it.
+    /// The request as [`CheckJob::new`] takes it.
     pub fn to_json(&self) -> String {
         serde_json::to_string(self).expect("a request is plain data")
     }
@@ -293,16 +296,4 @@ impl Checker {
 /// Runs all checks of a step. The error is a message for the user.
 pub fn check(step: &Step, program: &Program, options: Options) -> Result<Report, String> {
     Checker::new(CheckRequest { options, ..CheckRequest::new(step, program) }).map(Checker::finish)
-}
-
-/// Starts the checks of a [`CheckRequest::to_json`]. Each item advances them once, and is the
-/// [`Report::to_json`] after that. The error is a message for the user.
-pub fn start_job(request: &str) -> Result<Box<dyn Iterator<Item = String>>, String> {
-    let request = serde_json::from_str(request).map_err(|error| error.to_string())?;
-    let mut checker = Checker::new(request)?;
-    Ok(Box::new(std::iter::from_fn(move || {
-        checker.current()?;
-        checker.advance();
-        Some(checker.report().to_json())
-    })))
 }

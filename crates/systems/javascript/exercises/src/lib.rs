@@ -41,7 +41,7 @@ mod types;
 pub use javascript_model::essence;
 
 pub use built_in::{BUILT_IN, BuiltIn, FREE_STARTER, built_in};
-pub use checker::{CheckRequest, Checker, Crashes, Options, ParallelMap, check, start_job};
+pub use checker::{CheckJob, CheckRequest, Checker, Crashes, Options, ParallelMap, check};
 pub use exercise::{Check, CheckKind, Exercise, SEEDS_MAX, Step};
 pub use fault_class::FaultClass;
 pub use hint::Symptom;

@@ -5,8 +5,8 @@ use std::ops::Range;
 use expect_test::expect;
 use run_format::Setting;
 use synod_exercises::{
-    CheckKind, CheckRequest, Checker, Crashes, FaultClass, Options, Report, Status, Step, Trial,
-    built_in, start_job,
+    CheckJob, CheckKind, CheckRequest, Checker, Crashes, FaultClass, Options, Report, Status, Step,
+    Trial, built_in,
 };
 
 use crate::common::{assert_replays, election, report_of, rows, solution};
@@ -171,7 +171,7 @@ fn shrinking_keeps_to_its_budget() {
 
 #[test]
 #[ignore = "slow: runs the checks of an exercise"]
-fn threads_and_worker_give_same_report() {
+fn threads_and_workers_give_same_report() {
     let in_threads = |indices: Range<u32>, play: &(dyn Fn(u32) -> Trial + Sync)| {
         std::thread::scope(|scope| {
             let threads: Vec<_> = indices.map(|index| scope.spawn(move || play(index))).collect();
@@ -183,11 +183,56 @@ fn threads_and_worker_give_same_report() {
     let mut checker = Checker::new(request.clone()).unwrap();
     while checker.advance_with(4, &in_threads) {}
 
-    let reports = start_job(&request.to_json()).unwrap().map(|it| Report::from_json(&it).unwrap());
-    let reports: Vec<Report> = reports.collect();
-    assert_eq!(reports.last(), Some(checker.report()));
-    assert!(reports.iter().map(Report::progress).is_sorted());
+    for workers in [1, 3] {
+        let (reports, _) = in_workers(&request, workers);
+        assert_eq!(reports.last(), Some(checker.report()), "{workers} workers");
+        assert!(reports.iter().map(Report::progress).is_sorted());
+    }
     assert_eq!(checker.report().progress(), (51, 51));
+}
+
+#[test]
+#[ignore = "slow: runs the checks of an exercise"]
+fn workers_leave_out_skipped_check() {
+    let step = bare("echo");
+    let alone = report_of(&step, MAELSTROM_ECHO, seeds(4));
+    let program = step.program(MAELSTROM_ECHO);
+    let request = CheckRequest { options: seeds(4), ..CheckRequest::new(&step, &program) };
+    let (reports, assigned) = in_workers(&request, 2);
+    assert_eq!(reports.last(), Some(&alone));
+    assert_eq!(assigned, 4 * 4 + 2, "the last check ends after one run for each worker");
+}
+
+/// Shares the runs as the page does, with results that arrive out of order. Returns the lead's
+/// reports, and the number of runs that were assigned.
+fn in_workers(request: &CheckRequest, count: usize) -> (Vec<Report>, usize) {
+    let mut workers: Vec<CheckJob> =
+        (0..count).map(|_| CheckJob::new(&request.to_json()).unwrap()).collect();
+    let mut reports = Vec::new();
+    let mut next = 0;
+    let mut assigned = 0;
+    while !reports.last().is_some_and(Report::is_finished) {
+        let first = next;
+        next += count;
+        let assigned_before = assigned;
+        for worker in (0..count).rev() {
+            let Some(played) = workers[worker].play(first + worker) else { continue };
+            assigned += 1;
+            let message: serde_json::Value = serde_json::from_str(&played).unwrap();
+            next = next.max(usize::try_from(message["next"].as_u64().unwrap()).unwrap());
+            let lead = &mut workers[0];
+            if worker != 0 {
+                lead.receive(&played);
+            }
+            while !lead.is_waiting()
+                && let Some(report) = lead.advance()
+            {
+                reports.push(Report::from_json(&report.to_json()).unwrap());
+            }
+        }
+        assert!(assigned_before < assigned, "the lead waits for a run that nobody plays");
+    }
+    (reports, assigned)
 }
 
 #[test]
@@ -251,7 +296,7 @@ fn rejects_invalid_requests() {
     assert!(error.ends_with("Did you mean “lin-kv”?"), "{error}");
     let request = CheckRequest { options: seeds(0), ..third_restart() };
     assert_eq!(Checker::new(request).err().unwrap(), "Enter a number of seeds from 1 to 10000");
-    assert!(start_job("{").is_err());
+    assert!(CheckJob::new("{").is_err());
 }
 
 #[test]
