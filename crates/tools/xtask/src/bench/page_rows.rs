@@ -77,6 +77,13 @@ pub(super) const ROWS: &[Row] = &[
     time("your node: from an edit to its run", USER_NODE, "edit_ms"),
     time("your node: 100 seeds of the election exercise", USER_NODE, "seeds_ms"),
     time("your node: the checks of the longest step", USER_NODE, "step_ms"),
+    at_most(
+        "your node: the checks in two workers, against one",
+        &["workers.mjs"],
+        "two_percent",
+        65.0,
+        "%",
+    ),
     at_most("your node: memory for one minute of Raft", USER_NODE, "minute_mb", 200.0, "MB"),
     at_most(
         "your node: memory of its second half, against its first",
