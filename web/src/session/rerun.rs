@@ -17,7 +17,7 @@ const CATCH_UP_MS: f64 = 150.0;
 /// What to do if new code fails before it reaches the playhead.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum OnFailure {
-    /// Keeps the run on screen, unless its code has failed too.
+    /// Keeps the run on screen, unless the new failure takes the place of the one that it shows.
     KeepPicture,
     Show,
 }
@@ -30,6 +30,13 @@ pub(crate) enum CodeError {
     Elsewhere(String),
     /// A run cannot carry it. The text is a message for the user.
     Invalid(String),
+}
+
+impl CodeError {
+    /// Whether the code is not valid JavaScript, as it is in the middle of most lines.
+    pub(crate) fn is_syntax(&self) -> bool {
+        matches!(self, Self::At(line) if line.kind == SourceKind::Syntax)
+    }
 }
 
 impl Session {
@@ -59,7 +66,7 @@ impl Session {
         let stop = catch_up(&mut run, at_us, self.player.clock);
         if let Err(error) = &stop
             && on_failure == OnFailure::KeepPicture
-            && failure(&self.runs.active.data.frame).is_none()
+            && !replaces_failure(error, &run, &self.runs.active.data.frame)
         {
             return Err(error.clone());
         }
@@ -106,9 +113,20 @@ fn catch_up(run: &mut Run, at_us: u64, clock: fn() -> f64) -> Result<StopReason,
     }
 }
 
+/// Whether the error at which a run has stopped takes the place of a failure on screen.
+fn replaces_failure(error: &CodeError, run: &Run, shown: &Frame) -> bool {
+    let Some(shown_error) = failure(shown) else { return false };
+    if error.is_syntax() {
+        return shown_error.is_syntax();
+    }
+    // An earlier error would take the playhead with it, and the next edit would then stop short of
+    // the failure that the code still has.
+    run.simulation.position().at_us == shown.position.at_us
+}
+
 /// The failure of the code that a frame shows.
 fn failure(frame: &Frame) -> Option<CodeError> {
-    let line = frame.source.clone().filter(|it| it.kind == SourceKind::Failed);
+    let line = frame.source.clone().filter(|it| it.kind.is_failure());
     let report = frame.reported.as_ref().filter(|it| it.invariant == NO_ERRORS);
     line.map(CodeError::At).or_else(|| Some(CodeError::Elsewhere(report?.evidence.to_string())))
 }

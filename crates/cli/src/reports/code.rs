@@ -36,7 +36,7 @@ pub(crate) fn write_cause(
     match (misstep, source) {
         (Some(misstep), _) => write_misstep(misstep, run, out),
         // The sentence about the error names its place already.
-        (None, Some(it)) if it.kind == SourceKind::Failed => quote(&it.file, it.line, run, out),
+        (None, Some(it)) if it.kind.is_failure() => quote(&it.file, it.line, run, out),
         (None, _) => Ok(()),
     }
 }
@@ -70,7 +70,7 @@ fn quote(file: &str, line: u32, run: &SavedRun, out: &mut dyn Write) -> io::Resu
 pub(crate) fn source_json(source: &SourceLine) -> Value {
     let kind = match source.kind {
         SourceKind::Sent => "sent",
-        SourceKind::Failed => "failed",
+        SourceKind::Failed | SourceKind::Syntax => "failed",
     };
     json!({ "file": source.file, "line": source.line, "kind": kind })
 }

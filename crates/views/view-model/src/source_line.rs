@@ -20,4 +20,13 @@ pub enum SourceKind {
     Sent,
     /// The code failed, and its node stopped.
     Failed,
+    /// The code has a syntax error, so its node could not start.
+    Syntax,
+}
+
+impl SourceKind {
+    /// Whether the line has stopped its node.
+    pub const fn is_failure(self) -> bool {
+        matches!(self, Self::Failed | Self::Syntax)
+    }
 }

@@ -1,7 +1,7 @@
 //! Finds the line of code that the picture is about.
 
 use sequence_diagram::Target;
-use view_model::{SourceKind, SourceLine};
+use view_model::SourceLine;
 
 use crate::pane::Pane;
 use crate::session::Session;
@@ -28,5 +28,5 @@ fn of_selection(pane: &Pane) -> Option<&SourceLine> {
 /// The line at which the code has failed, or that of a single step.
 fn of_step(session: &Session) -> Option<&SourceLine> {
     let frame = &session.runs.active.data.frame;
-    frame.source.as_ref().filter(|it| it.kind == SourceKind::Failed || session.player.has_stepped())
+    frame.source.as_ref().filter(|it| it.kind.is_failure() || session.player.has_stepped())
 }

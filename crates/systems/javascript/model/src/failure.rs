@@ -66,5 +66,7 @@ pub(crate) fn place(location: &Location) -> String {
 pub(crate) fn source(node: NodeId, failure: &Failure) -> Option<SourceLine> {
     let Location { file, line } = failure.location.clone()?;
     let label = format!("stops {}: {}", server_name(node), cause(failure));
-    Some(SourceLine { file, line, kind: SourceKind::Failed, label })
+    let is_syntax = failure.kind == FailureKind::Syntax;
+    let kind = if is_syntax { SourceKind::Syntax } else { SourceKind::Failed };
+    Some(SourceLine { file, line, kind, label })
 }

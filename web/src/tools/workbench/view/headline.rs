@@ -6,7 +6,8 @@ use crate::tools::workbench::state::State;
 use crate::workspace::{Headline, Workspace};
 
 pub(super) fn headline<S: Store>(state: &State<S>, workspace: &Workspace) -> Option<Headline> {
-    if let Some(error) = &state.error {
+    // A syntax error has its mark in the editor, and most are gone with the next few keys.
+    if let Some(error) = state.error.as_ref().filter(|error| !error.is_syntax()) {
         let title = match error {
             CodeError::At(it) => {
                 format!("Your edited code stops at line {} of {}.", it.line, it.file)
