@@ -9,7 +9,8 @@ import { eventually, TIMEOUT_MS } from "../lib/wait.mjs";
 
 const EDITOR = ".code-editor textarea";
 const TYPES = new URL("../../crates/systems/javascript/exercises/node.d.ts", import.meta.url);
-const LAPTOP = { width: 1280, height: 800 };
+const LAPTOP = { width: 1366, height: 650 };
+const MONITOR = { width: 1920, height: 1080 };
 
 let synod;
 before(async () => {
@@ -21,8 +22,8 @@ const code = (page) => page.inputValue(EDITOR);
 const text = (page, selector) => () => page.locator(selector).first().innerText();
 const box = (page, selector) => page.locator(selector).boundingBox();
 
-async function open(exercise) {
-  const page = await synod.openPage({ hash: `exercise=${exercise}`, size: LAPTOP, mayHaveRunCode: true });
+async function open(exercise, size = LAPTOP) {
+  const page = await synod.openPage({ hash: `exercise=${exercise}`, size, mayHaveRunCode: true });
   await page.waitForSelector(EDITOR);
   await page.waitForSelector(".held-run", { state: "detached" });
   return page;
@@ -70,6 +71,47 @@ test("brackets close, comments toggle, and both can be undone", async () => {
   await page.done();
 });
 
+test("each file keeps its undo history and its caret, and Save saves all files", async () => {
+  const page = await edit("// one");
+  await page.keyboard.type(" two");
+  await press(page, "Home", "ArrowRight", "ArrowRight");
+  await page.click("#code-menu-button");
+  await page.fill("#new-file-name", "util.js");
+  await press(page, "Enter");
+  await page.keyboard.type("// util");
+  await page.click(".file-tab:has-text('node.js')");
+  await page.keyboard.type("!");
+  assert.equal(await code(page), "//! one two");
+  await press(page, "Control+z", "Control+z");
+  assert.equal(await code(page), "// one");
+  await page.click(".file-tab:has-text('util.js')");
+  await press(page, "Control+z");
+  assert.equal(await code(page), "//");
+  await press(page, "Control+Shift+z");
+
+  const saved = {};
+  page.on("download", async (download) => (saved[download.suggestedFilename()] = readFileSync(await download.path(), "utf8")));
+  await press(page, "Control+s");
+  await eventually.deepEqual(() => ({ ...saved }), { "node.js": "// one", "util.js": "// util" });
+  page.removeAllListeners("download");
+  await page.done();
+});
+
+test("the matching bracket is marked, and a long line scrolls with the caret", async () => {
+  const page = await edit(`f([${"1, ".repeat(60)}]`);
+  const scrolled = () => page.locator(".code-scroller").evaluate((scroller) => scroller.scrollLeft);
+  await page.keyboard.type(")");
+  await eventually.deepEqual(() => page.locator(".code-bracket").allInnerTexts(), ["(", ")"]);
+  await press(page, "ArrowLeft");
+  await eventually.deepEqual(() => page.locator(".code-bracket").allInnerTexts(), ["[", "]"]);
+  const [bracket, scroller] = [await page.locator(".code-bracket").last().boundingBox(), await box(page, ".code-scroller")];
+  assert.ok(scroller.x < bracket.x && bracket.x < scroller.x + scroller.width);
+  assert.equal(await page.locator(EDITOR).evaluate((area) => area.scrollLeft), 0, "the caret is over its character");
+  await press(page, "End", "Enter");
+  await eventually.equal(scrolled, 0);
+  await page.done();
+});
+
 test("node. completes by keyboard and by pointer, from the type file that the menu saves", async () => {
   const page = await edit("");
   await page.keyboard.type("node.");
@@ -112,9 +154,28 @@ test("Ctrl+F finds text, scrolls to it, and leaves it selected", async () => {
   await page.done();
 });
 
-test("the panes resize by pointer and keyboard, and keep their sizes", async () => {
+test("a low window gives the code its height and shows one panel, and a large one shows them together", async () => {
   const page = await open("raft/election");
-  const width = async () => Math.round((await box(page, ".workbench")).width);
+  const visible = async () => {
+    const panels = ["#task", "#stage", ".checks"];
+    const areVisible = await Promise.all(panels.map((panel) => page.isVisible(panel)));
+    return panels.filter((_, index) => areVisible[index]);
+  };
+  assert.ok(23 <= (await visibleLines(page)), `${await visibleLines(page)} lines`);
+  assert.deepEqual(await visible(), ["#task"]);
+  await page.press("#show-checks", "Enter");
+  assert.deepEqual(await visible(), [".checks"]);
+  await page.click(".button.play");
+  assert.deepEqual(await visible(), ["#stage"], "Play shows the run");
+  await api(page).pause();
+  await page.setViewportSize(MONITOR);
+  await eventually.deepEqual(visible, ["#task", "#stage", ".checks"]);
+  await page.done();
+});
+
+test("the panes resize by pointer and keyboard, and keep their sizes", async () => {
+  const page = await open("raft/election", MONITOR);
+  const width = async () => Math.round((await box(page, ".workbench-editor")).width);
   const [before, handle] = [await width(), await box(page, "#resize-workbench")];
   await page.mouse.move(handle.x + 4, handle.y + 300);
   await page.mouse.down();
@@ -123,10 +184,10 @@ test("the panes resize by pointer and keyboard, and keep their sizes", async () 
   await page.mouse.move(handle.x + 206, handle.y + 300);
   await eventually.equal(width, before + 200);
 
-  const lines = await visibleLines(page);
-  await page.focus("#resize-text");
+  const { height } = await box(page, "#task");
+  await page.focus("#resize-panels");
   await press(page, "ArrowUp", "ArrowUp", "ArrowUp", "ArrowRight");
-  assert.ok(lines < (await visibleLines(page)));
+  assert.ok(height < (await box(page, "#task")).height);
   assert.equal((await api(page).state()).at_us, 0, "the arrows do not step the run");
 
   await page.reload();
@@ -144,10 +205,10 @@ test("a failure leads to its first wrong step, and the caption follows the edits
   await page.waitForSelector("#checks-status:has-text('failed')", { timeout: 6 * TIMEOUT_MS });
   const mistake = /on Vote from s\d, s\d became the leader, although only 2 of 4 servers had voted/;
   assert.match(await page.innerText(".misstep"), mistake);
-  assert.match(await page.innerText(".caption-row .headline"), /^s\d took 2 of 4 votes for a majority/);
+  assert.match(await page.textContent(".caption-row .headline"), /^s\d took 2 of 4 votes for a majority/);
   assert.match(await page.innerText(".code-marker"), /changes role \(a guess\)/);
   assert.deepEqual(await page.locator(".marker-path button").allInnerTexts(), ["onVote", "countVote", "becomeLeader"]);
-  assert.ok(22 <= (await visibleLines(page)), `${await visibleLines(page)} lines beside the results`);
+  assert.ok(23 <= (await visibleLines(page)), `${await visibleLines(page)} lines beside the results`);
   assert.deepEqual(await axe(page), []);
 
   await page.click("#do-share");
@@ -161,10 +222,18 @@ test("a failure leads to its first wrong step, and the caption follows the edits
   await page.click("#go-misstep");
   assert.ok((await api(page).state()).step < failure);
   assert.match(await page.innerText(".code-marker"), /changes role/);
+  assert.ok(await page.isVisible("#stage"));
+  await page.click("#show-checks");
   await page.locator(".replay").first().click();
 
   const starter = await code(page);
+  const picture = await api(page).digest();
   await page.fill(EDITOR, `)${starter}`);
+  await page.waitForSelector(".has-syntax-error");
+  assert.equal(await page.locator(".remark.is-bad").count(), 0);
+  assert.doesNotMatch(await page.innerText(".caption-row"), /edited code/);
+  assert.equal(await api(page).digest(), picture);
+  await page.fill(EDITOR, `unknown;${starter}`);
   await eventually.match(text(page, ".caption-row"), /Your edited code stops at line 1/);
   assert.equal(await page.locator(".violation, .misstep").count(), 0);
   await page.fill(EDITOR, starter.replace("node.peers.length / 2", "node.all.length / 2"));
@@ -174,6 +243,7 @@ test("a failure leads to its first wrong step, and the caption follows the edits
 
 test("a step waits for the first edit, and the next one continues that program", async () => {
   const page = await open("raft/heartbeats");
+  await page.click("#show-run");
   await eventually.match(text(page, ".caption-row"), /starts when you edit/);
   assert.equal((await api(page).state()).at_us, 0);
   const mine = `// Mine\n${await code(page)}`;
@@ -182,13 +252,18 @@ test("a step waits for the first edit, and the next one continues that program",
 
   await page.click(".step-tab:has-text('Election')");
   assert.equal(await code(page), mine);
-  await eventually.match(text(page, ".caption-row"), /starts when you edit/);
-  await page.click(".additions summary");
-  assert.match(await page.innerText(".additions pre"), /function startElection/);
+  await eventually.match(() => page.textContent(".caption-row"), /starts when you edit/);
+  await page.click("#see-changes");
+  assert.ok(await page.isVisible(".changes ins:has-text('function startElection')"));
+  assert.ok(await page.isVisible(".changes del:has-text('const currentTerm = 1;')"));
   assert.deepEqual(await axe(page), []);
   await page.click("#use-starter");
   assert.match(await code(page), /function startElection/);
   await page.click("#back-to-draft");
+  assert.equal(await code(page), mine);
+  await page.click("#merge-changes");
+  assert.match(await code(page), /^\/\/ Mine[^]*function startElection/);
+  await press(page, "Control+z");
   assert.equal(await code(page), mine);
   await page.done();
 });

@@ -73,6 +73,7 @@ async function solveAndShare(t, url) {
   await page.click("#back-to-draft");
   assert.equal(await code(page), starter);
   await page.fill(EDITOR, fix);
+  await page.click("#show-checks");
   await page.waitForSelector(".checks.is-stale");
   assert.match(await runChecks(page), /All checks passed/);
   assert.match(await page.innerText(".step-tab[aria-current]"), /passed/);
@@ -88,6 +89,7 @@ async function solveAndShare(t, url) {
   await eventually.equal(() => api(reader).digest(), await api(page).digest());
 
   await page.keyboard.press("Escape");
+  await page.click("#show-checks");
   await page.click("#next-step");
   assert.match(await page.innerText(".step-tab[aria-current]"), /Election/);
 }
@@ -170,6 +172,7 @@ test("a teacher's exercise waits for Run, and stays under Exercises", async () =
   const exercise = 'exercise = 1\ntitle = "Quiz"\n[[step]]\ntitle = "Echo"\ntask = "Return <b>it</b>."\nworkload = "echo"\nstarter_file = "start.js"\n';
   await page.setInputFiles("#file-field", [file("quiz.toml", exercise), file("start.js", "// Begin\n")]);
   await eventually.match(text(page, "#task"), /Return <b>it<\/b>\./);
+  await page.click("#show-run");
   await page.waitForSelector(".run-code");
   await page.reload();
   await isReady(page);
@@ -183,8 +186,10 @@ test("the link of an exercise opens its task, waits for Run, and survives a relo
   const hash = "exercise=1.CWNFijEKgDAQBPt7RUiTTvEBNoIP0FYsgh56JCRyuaD4eo2N3c7s4IW8UELVqgaExJelh0y3BpimJHjM83_0yx41iE2u0IiSOSiSSsMZ2flo1-Lxq5JYFuRXGGOgrlWHGwUo8ADCjVTx";
   const page = await synod.openPage({ hash });
   const assertOpen = async (when) => {
+    await page.click("#show-task");
     await eventually.match(text(page, "#task"), /Return it\./, when);
     assert.equal(await code(page), "// Begin\n", when);
+    await page.click("#show-run");
     await page.waitForSelector(".run-code");
   };
   await assertOpen("from the link");

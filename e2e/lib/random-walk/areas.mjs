@@ -15,5 +15,5 @@ export const AREAS = {
   "what-if": { selector: ".guide.what-if, .bar #do-back-to-plan", entrance: [follow(SCRIPTS), press(["PageDown"]), press(["PageDown"]), press(["x", "p", "s"])] },
   tree: { selector: ".stage-room .tree", entrance: [follow(TREES), press(["PageDown"]), press(["PageDown"])] },
   playground: { selector: ".is-playground", entrance: [follow(PLAYGROUNDS)] },
-  workbench: { selector: ".workbench", entrance: [follow(EXERCISES)] },
+  workbench: { selector: ".workbench-editor", entrance: [follow(EXERCISES)] },
 };

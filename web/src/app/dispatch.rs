@@ -37,6 +37,11 @@ impl App {
             && let Some(intent) = self.held_actions.admit(intent, &self.workspace.session.runs)
         {
             let keeps_home_page = intent.keeps_home_page();
+            if let Some(workbench) = &mut self.workspace.workbench
+                && intent.acts_on_run()
+            {
+                workbench.show_run();
+            }
             if intent.is_selection() {
                 self.workspace.act_on_home_cluster(fx);
                 self.typing_for = None;

@@ -10,6 +10,7 @@ const REDUCED_MOTION: &str = "(prefers-reduced-motion: reduce)";
 const DARK: &str = "(prefers-color-scheme: dark)";
 /// The layout for phones, as in `phone.css`.
 const NARROW: &str = "(max-width: 760px)";
+const LARGE: &str = "(min-width: 1400px) and (min-height: 850px)";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Theme {
@@ -52,6 +53,11 @@ pub(crate) fn is_touch_screen() -> bool {
 /// Whether the page uses the phone layout.
 pub(crate) fn is_narrow() -> bool {
     matches(NARROW)
+}
+
+/// Whether the window has room for all panels of the workbench at once.
+pub(crate) fn is_large() -> bool {
+    matches(LARGE)
 }
 
 /// The theme that the system prefers.

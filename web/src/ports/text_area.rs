@@ -1,12 +1,13 @@
-//! Edits a text area so that the browser can undo the edit. Offsets are in bytes of UTF-8.
+//! Reads and edits a text area. Offsets are in bytes of UTF-8.
 
 use std::ops::Range;
 
 use js_sys::{Function, Object, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Event, HtmlElement, HtmlTextAreaElement};
-use yew::NodeRef;
+use yew::{Callback, NodeRef};
 
+use super::listener::Listener;
 use super::page;
 
 /// A rendered text area.
@@ -32,21 +33,9 @@ impl TextArea {
         offset(element.selection_start())..offset(element.selection_end())
     }
 
-    /// Shows this text, and keeps the focus where it is.
-    pub(crate) fn show(&self, text: &str) {
-        let (element, current) = (self.element(), self.text());
-        if current.is_empty() && !self.has_focus() {
-            element.set_value(text);
-            self.select(0..0);
-        } else if current != text {
-            let focused = page().active_element().and_then(|it| it.dyn_into::<HtmlElement>().ok());
-            focus_in_place(&element);
-            self.replace(0..current.len(), text, 0..0);
-            element.blur().expect("blur() does not throw");
-            focused.iter().for_each(focus_in_place);
-        }
-        // The area scrolls by itself until its parent has grown to fit a new line.
-        element.set_scroll_top(0);
+    /// Replaces the whole text, without an input event.
+    pub(crate) fn set_text(&self, text: &str) {
+        self.element().set_value(text);
     }
 
     /// Replaces a range as if the user had typed the text, and then selects a range.
@@ -54,7 +43,7 @@ impl TextArea {
         let element = self.element();
         if self.text()[range.clone()] != *text {
             self.select(range);
-            // Only this deprecated command adds to the undo history. It needs the focus.
+            // Only this deprecated command scrolls to the edit as typing does. It needs the focus.
             let command = if text.is_empty() { "delete" } else { "insertText" };
             let arguments = [command.into(), false.into(), text.into()];
             if !(self.has_focus() && call(&page(), "execCommand", &arguments).is_truthy()) {
@@ -82,6 +71,12 @@ impl TextArea {
         if !room.contains(&(top - scroller.scroll_top())) {
             scroller.set_scroll_top(top - height / 2);
         }
+        let (left, width) = (target.offset_left(), scroller.client_width());
+        let room = 0..width - target.offset_width();
+        // A whole line has no room to spare, and is shown from where the user has scrolled to.
+        if !room.is_empty() && !room.contains(&(left - scroller.scroll_left())) {
+            scroller.set_scroll_left(left - width / 2);
+        }
     }
 
     pub(crate) fn select(&self, range: Range<usize>) {
@@ -93,6 +88,11 @@ impl TextArea {
         let selected = self.element().set_selection_range(units(range.start), units(range.end));
         selected.expect("a text area has a selection");
     }
+}
+
+/// Calls `changed` when the caret or the selection has moved, in any field.
+pub(crate) fn on_selection_change(changed: Callback<()>) -> Listener {
+    Listener::new(&page(), "selectionchange", move |_| changed.emit(()))
 }
 
 /// The offset in bytes that corresponds to one in UTF-16 code units.

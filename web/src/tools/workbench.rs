@@ -3,6 +3,7 @@
 //! The release page fetches it with the system that runs such programs. So the rest of the page
 //! uses only this file, and reaches the submodules through the trait [`Workbench`].
 
+mod changes;
 mod checks;
 mod code_editor;
 mod drafts;
@@ -17,6 +18,7 @@ use run_format::SourceFile;
 use crate::ports::storage::StorageArea;
 use crate::workspace::Workbench;
 
+const EDITOR_ID: &str = "code-text";
 const TASK_ID: &str = "task";
 
 /// A workbench on the browser's storage. `None` until its part of the page has loaded.

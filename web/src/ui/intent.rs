@@ -99,6 +99,17 @@ impl Intent {
         )
     }
 
+    /// Whether this plays or changes the run, so that the user wants to see it.
+    pub(crate) const fn acts_on_run(&self) -> bool {
+        matches!(
+            self,
+            Self::Playback(_)
+                | Self::Fault(_)
+                | Self::Why(_)
+                | Self::Do(Action::Playback(_) | Action::Fault(_) | Action::Comparison(_))
+        )
+    }
+
     /// Whether a timer sends this, while the user may be doing something else.
     pub(crate) const fn is_from_timer(&self) -> bool {
         matches!(self, Self::Workbench(WorkbenchIntent::Rerun | WorkbenchIntent::Start))

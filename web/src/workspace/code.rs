@@ -64,6 +64,9 @@ pub(crate) trait Workbench: WorkbenchView {
     /// Shows the code of the active run, which anything on the page may have replaced.
     fn follow(&mut self, workspace: &Workspace);
 
+    /// Brings the run to the front, in a window where another panel can cover it.
+    fn show_run(&mut self);
+
     /// Reads what another tab has stored.
     fn reload_storage(&mut self);
 

@@ -1,12 +1,13 @@
 //! An editor for JavaScript: a transparent text area over coloured and numbered lines.
 //!
-//! The text area is a plain one, so selection, undo, input methods and screen readers are the
-//! browser's own.
+//! The text area is a plain one, so selection, input methods and screen readers are the browser's
+//! own. Long lines scroll: Chromium cannot indent the wrapped rows of a text area.
 
 mod brackets;
 mod comment;
 mod completion;
 mod edit;
+mod history;
 mod indent;
 mod search;
 mod tokens;
@@ -17,13 +18,16 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+pub(super) use self::brackets::top_level_lines;
 use self::completion::Completion;
 use self::edit::Edit;
+pub(super) use self::history::History;
 use self::indent::Key;
 use self::search::Search;
 use self::tokens::{Carry, TokenKind};
-use crate::base::Direction;
-use crate::ports::text_area::TextArea;
+use super::EDITOR_ID;
+use crate::base::{ByAddress, Direction};
+use crate::ports::text_area::{self, TextArea};
 use crate::ports::{document, keyboard};
 
 const KEYS: &str = "Tab indents. To leave the editor, press Escape and then Tab.";
@@ -32,6 +36,8 @@ const KEYS: &str = "Tab indents. To leave the editor, press Escape and then Tab.
 pub(crate) enum MarkerKind {
     /// The code failed at this line.
     Error,
+    /// The line is not valid JavaScript, perhaps only because it is unfinished.
+    Syntax,
     /// The picture or a failure is about this line.
     Source,
 }
@@ -53,6 +59,8 @@ pub(crate) struct CodeEditorProps {
     /// A text that the user did not type replaces the code as an edit that can be undone.
     pub(crate) text: AttrValue,
     pub(crate) marker: Option<Marker>,
+    /// It outlasts the editor, which shows one file.
+    pub(crate) history: ByAddress<RefCell<History>>,
     pub(crate) on_change: Callback<String>,
 }
 
@@ -60,6 +68,9 @@ pub(crate) struct CodeEditorProps {
 #[derive(Clone)]
 struct Editor {
     area: TextArea,
+    history: ByAddress<RefCell<History>>,
+    /// The offsets of the bracket at the caret and of its match.
+    pair: UseStateHandle<Option<[usize; 2]>>,
     completion: UseStateHandle<Option<Completion>>,
     search: UseStateHandle<Option<Search>>,
     /// Whoever presses Tab may be trying to leave, and is shown how.
@@ -72,33 +83,23 @@ struct Editor {
 
 #[function_component]
 pub(crate) fn CodeEditor(props: &CodeEditorProps) -> Html {
-    let CodeEditorProps { label, text, marker, on_change } = props;
+    let CodeEditorProps { label, text, marker, history, on_change } = props;
     let editor = Editor {
         area: TextArea(use_node_ref()),
+        history: history.clone(),
+        pair: use_state_eq(|| None),
         completion: use_state_eq(|| None),
         search: use_state_eq(|| None),
         shows_keys: use_state_eq(|| false),
         is_leaving: use_mut_ref(|| false),
         unechoed: use_mut_ref(Vec::new),
     };
-    let Editor { area, completion, search, shows_keys, .. } = &editor;
-    let show = editor.listener(|editor, text: AttrValue| editor.show(&text));
-    use_effect_with(text.clone(), move |text| show.emit(text.clone()));
-    use_effect_with((area.clone(), marker.clone()), |(area, _)| reveal(area));
-    use_effect_with((area.clone(), (**search).clone()), |(area, _)| {
-        area.reveal_sibling(".is-current");
-    });
-    use_effect_with((area.clone(), completion.is_some()), |(area, _)| {
-        area.reveal_sibling(".completions");
-    });
-    use_effect_with(search.is_some(), |is_open| {
-        if *is_open {
-            document::select_field(search::FIELD_ID);
-        }
-    });
+    let Editor { area, pair, completion, search, shows_keys, .. } = &editor;
+    use_browser(&editor, text, marker.as_ref());
     let oninput = {
         let (text, on_change) = (text.clone(), on_change.clone());
         editor.listener(move |editor, _: InputEvent| {
+            editor.record();
             let typed = editor.area.text();
             let is_new = typed != editor.unechoed.borrow().last().map_or(&*text, String::as_str);
             if is_new {
@@ -112,6 +113,7 @@ pub(crate) fn CodeEditor(props: &CodeEditorProps) -> Html {
     let onblur = editor.listener(|editor, _: FocusEvent| {
         editor.unechoed.borrow_mut().clear();
         editor.completion.set(None);
+        editor.pair.set(None);
     });
     let onmousedown = editor.listener(|editor, _: MouseEvent| editor.completion.set(None));
     let on_accept = editor.listener(Editor::accept);
@@ -123,37 +125,33 @@ pub(crate) fn CodeEditor(props: &CodeEditorProps) -> Html {
         editor.area.focus_on(offset..offset);
         editor.area.reveal_sibling(&format!(".source-lines li:nth-child({line})"));
     });
-    // An editor that opens for a line has its caret there, so that typing does not scroll away.
-    let first_line = marker.as_ref().map_or(1, |marker| marker.line);
-    use_effect_with(area.clone(), move |area| {
-        let offset = indent::line_offset(&area.text(), first_line);
-        area.select(offset..offset);
-    });
-    let is_invalid = marker.as_ref().is_some_and(|it| it.kind == MarkerKind::Error);
+    let anchor = caret_anchor(&history.borrow());
+    let error_class = match marker.as_ref().map(|marker| marker.kind) {
+        Some(MarkerKind::Error) => Some("has-error"),
+        Some(MarkerKind::Syntax) => Some("has-syntax-error"),
+        Some(MarkerKind::Source) | None => None,
+    };
     html! {
         <div
-            class={classes!(
-                "code-editor",
-                is_invalid.then_some("has-error"),
-                shows_keys.then_some("shows-keys"),
-            )}
+            class={classes!("code-editor", error_class, shows_keys.then_some("shows-keys"))}
             translate="no"
             onkeydown={on_search_key}
         >
             <div class="code-scroller">
                 <div class="code-sheet">
                     <ol class="source-lines" aria-hidden="true">
-                        { for lines(text, marker.as_ref()) }
+                        { for lines(text, marker.as_ref(), **pair) }
                     </ol>
                     <textarea
-                        id="code-text"
+                        id={EDITOR_ID}
+                        wrap="off"
                         ref={area.0.clone()}
                         spellcheck="false"
                         autocomplete="off"
                         autocapitalize="off"
                         autocorrect="off"
                         aria-label={label}
-                        aria-invalid={is_invalid.to_string()}
+                        aria-invalid={error_class.is_some().to_string()}
                         aria-describedby="code-marker code-keys"
                         aria-autocomplete="list"
                         aria-controls={completion.is_some().then_some(completion::LIST_ID)}
@@ -165,6 +163,7 @@ pub(crate) fn CodeEditor(props: &CodeEditorProps) -> Html {
                         {onblur}
                         {onmousedown}
                     />
+                    { anchor }
                     if let Some(search) = &**search { { search.highlights(text) } }
                     if let Some(completion) = &**completion {
                         { completion.view(text, &on_accept) }
@@ -180,6 +179,39 @@ pub(crate) fn CodeEditor(props: &CodeEditorProps) -> Html {
     }
 }
 
+/// Keeps the text area, its scrolling and the focus in step with what has been rendered.
+#[hook]
+fn use_browser(editor: &Editor, text: &AttrValue, marker: Option<&Marker>) {
+    let Editor { area, completion, search, .. } = editor;
+    let line = marker.map_or(1, |marker| marker.line);
+    let show = editor.listener(move |editor, text: AttrValue| editor.show(&text, line));
+    use_effect_with(text.clone(), move |text| show.emit(text.clone()));
+    // The browser scrolls to the caret too early, before the lines have grown to fit the edit.
+    use_effect_with((area.clone(), text.clone()), |(area, _)| {
+        if area.has_focus() {
+            area.reveal_sibling(".caret-anchor");
+        }
+    });
+    let on_select = editor.listener(|editor, ()| editor.record());
+    use_effect_with(area.clone(), move |area| {
+        reveal_caret(area);
+        let listener = text_area::on_selection_change(on_select);
+        move || drop(listener)
+    });
+    use_effect_with((area.clone(), marker.cloned()), |(area, _)| reveal(area));
+    use_effect_with((area.clone(), (**search).clone()), |(area, _)| {
+        area.reveal_sibling(".is-current");
+    });
+    use_effect_with((area.clone(), completion.is_some()), |(area, _)| {
+        area.reveal_sibling(".completions");
+    });
+    use_effect_with(search.is_some(), |is_open| {
+        if *is_open {
+            document::select_field(search::FIELD_ID);
+        }
+    });
+}
+
 impl Editor {
     fn listener<T: 'static>(&self, listen: impl Fn(&Self, T) + 'static) -> Callback<T> {
         let editor = self.clone();
@@ -188,13 +220,29 @@ impl Editor {
 
     /// Shows a text, unless the user has typed it. On a busy machine the page renders it only after
     /// further keys, which it must not undo.
-    fn show(&self, text: &str) {
+    fn show(&self, text: &str, marked_line: u32) {
         let mut unechoed = self.unechoed.take();
         if let Some(index) = unechoed.iter().position(|it| it == text) {
             self.unechoed.replace(unechoed.split_off(index + 1));
-        } else {
-            self.area.show(text);
+        } else if text != self.area.text() {
+            let mut history = self.history.borrow_mut();
+            // A file that returns has its caret. In other code it goes to the marked line, so that
+            // typing does not scroll away.
+            if text != history.text() {
+                let caret = indent::line_offset(text, marked_line);
+                history.record(text, caret..caret);
+            }
+            self.area.set_text(text);
+            self.area.select(history.selection());
         }
+    }
+
+    /// Follows an edit, or a move of the caret.
+    fn record(&self) {
+        let (text, selection) = (self.area.text(), self.area.selection());
+        self.history.borrow_mut().record(&text, selection.clone());
+        let has_caret = selection.is_empty() && self.area.has_focus();
+        self.pair.set(if has_caret { brackets::pair_at(&text, selection.end) } else { None });
     }
 
     fn on_key(&self, event: &KeyboardEvent) {
@@ -202,7 +250,9 @@ impl Editor {
         if key == "Shift" || event.is_composing() {
             return;
         }
-        if self.on_completion_key(event) {
+        // The browser reports a move of the caret late, and fast keys overtake that.
+        self.history.borrow_mut().record(&self.area.text(), self.area.selection());
+        if self.on_completion_key(event) || self.on_history_key(event) {
             return event.prevent_default();
         }
         let leaves = self.is_leaving.replace(key == "Escape") && key == "Tab";
@@ -233,6 +283,23 @@ impl Editor {
                 self.completion.set(None);
                 return false;
             }
+        }
+        true
+    }
+
+    /// Returns whether the key was that of undo or redo.
+    fn on_history_key(&self, event: &KeyboardEvent) -> bool {
+        if !(event.ctrl_key() || event.meta_key()) || event.alt_key() {
+            return false;
+        }
+        let edit = match keyboard::shortcut_key(event).as_str() {
+            "z" | "Z" if event.shift_key() => self.history.borrow_mut().redo(),
+            "z" | "Z" => self.history.borrow_mut().undo(),
+            "y" | "Y" if event.ctrl_key() => self.history.borrow_mut().redo(),
+            _ => return false,
+        };
+        if let Some(edit) = edit {
+            self.apply(edit);
         }
         true
     }
@@ -319,10 +386,27 @@ fn marker_bar(Marker { line, text, path, .. }: &Marker, go_to: &Callback<u32>) -
 /// Scrolls to the marked line, or while the user types to theirs, which the marker's text may cover.
 fn reveal(area: &TextArea) {
     if area.has_focus() {
-        let line = area.text()[..area.selection().end].split('\n').count();
-        area.reveal_sibling(&format!(".source-lines li:nth-child({line})"));
+        reveal_caret(area);
     } else {
         area.reveal_sibling(".is-marked");
+    }
+}
+
+fn reveal_caret(area: &TextArea) {
+    let line = area.text()[..area.selection().end].split('\n').count();
+    area.reveal_sibling(&format!(".source-lines li:nth-child({line})"));
+}
+
+/// An invisible element at the place of the caret.
+fn caret_anchor(history: &History) -> Html {
+    let before = &history.text()[..history.selection().end];
+    let lines_above = "\n".repeat(before.matches('\n').count());
+    let line = &before[edit::line_start(before, before.len())..];
+    html! {
+        <div class="code-layer" aria-hidden="true">
+            { format!("{lines_above}{line}") }
+            <span class="caret-anchor">{ " " }</span>
+        </div>
     }
 }
 
@@ -344,15 +428,20 @@ fn edit_of(event: &KeyboardEvent, text: &str, selection: Range<usize>) -> Option
     }
 }
 
-fn lines(text: &str, marker: Option<&Marker>) -> Vec<Html> {
+fn lines(text: &str, marker: Option<&Marker>, pair: Option<[usize; 2]>) -> Vec<Html> {
     let mut carry = Carry::default();
+    let mut start = 0;
     let line = |(number, text): (u32, &str)| {
+        let range = start..start + text.len();
+        start = range.end + 1;
+        let in_line = pair.into_iter().flatten().filter(|offset| range.contains(offset));
+        let matched: Vec<usize> = in_line.map(|offset| offset - range.start).collect();
         let before = carry;
         carry = tokens::split(text, before).1;
         let is_marked = marker.is_some_and(|it| it.line == number);
         let mut path = marker.iter().flat_map(|it| &it.path);
         let is_on_path = path.any(|(_, lines)| lines.contains(&number));
-        html! { <Line text={text.to_owned()} {before} {is_marked} {is_on_path} /> }
+        html! { <Line text={text.to_owned()} {before} {matched} {is_marked} {is_on_path} /> }
     };
     (1..).zip(text.split('\n')).map(line).collect()
 }
@@ -361,20 +450,24 @@ fn lines(text: &str, marker: Option<&Marker>) -> Vec<Html> {
 pub(super) fn read_only(text: &str) -> Html {
     html! {
         <div class="code-editor" translate="no">
-            <ol class="source-lines">{ for lines(text, None) }</ol>
+            <ol class="source-lines">{ for lines(text, None, None) }</ol>
         </div>
     }
 }
 
 /// One line with its colours, apart from the lines around it.
 pub(super) fn coloured(line: &str) -> Html {
-    coloured_after(Carry::Nothing, line)
+    coloured_after(Carry::Nothing, line, &[])
 }
 
-fn coloured_after(before: Carry, line: &str) -> Html {
+fn coloured_after(before: Carry, line: &str, matched: &[usize]) -> Html {
+    let mut end = 0;
     let token = |(kind, text): (TokenKind, &str)| {
+        let start = end;
+        end += text.len();
         let class = match kind {
-            TokenKind::Plain => return text.to_owned().into(),
+            TokenKind::Plain if matched.is_empty() => return text.to_owned().into(),
+            TokenKind::Plain => return with_matched(text, |at| matched.contains(&(start + at))),
             TokenKind::Keyword => "code-keyword",
             TokenKind::Text => "code-string",
             TokenKind::Constant => "code-constant",
@@ -385,20 +478,35 @@ fn coloured_after(before: Carry, line: &str) -> Html {
     tokens::split(line, before).0.into_iter().map(token).collect()
 }
 
+/// Plain code, in which the brackets at some offsets are marked.
+fn with_matched(code: &str, is_matched: impl Fn(usize) -> bool) -> Html {
+    let mut pieces: Vec<Html> = Vec::new();
+    let mut end = 0;
+    for (at, bracket) in code.match_indices(brackets::BRACKETS).filter(|(at, _)| is_matched(*at)) {
+        pieces.push(code[end..at].to_owned().into());
+        pieces.push(html! { <span class="code-bracket">{ bracket.to_owned() }</span> });
+        end = at + bracket.len();
+    }
+    pieces.push(code[end..].to_owned().into());
+    pieces.into_iter().collect()
+}
+
 #[derive(Properties, PartialEq)]
 struct LineProps {
     text: AttrValue,
     before: Carry,
+    /// The offsets in this line of the bracket at the caret and of its match.
+    matched: Vec<usize>,
     is_marked: bool,
     is_on_path: bool,
 }
 
 /// One line. As a component, it is rendered again only if it has changed.
 #[function_component]
-fn Line(LineProps { text, before, is_marked, is_on_path }: &LineProps) -> Html {
+fn Line(LineProps { text, before, matched, is_marked, is_on_path }: &LineProps) -> Html {
     html! {
         <li class={classes!(is_marked.then_some("is-marked"), is_on_path.then_some("is-on-path"))}>
-            { coloured_after(*before, text) }
+            { coloured_after(*before, text, matched) }
         </li>
     }
 }

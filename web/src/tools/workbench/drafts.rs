@@ -5,8 +5,10 @@ use std::collections::BTreeMap;
 
 use run_format::SourceFile;
 
+use super::changes::{self, Change};
 use super::files::{decode, encode};
 use super::library::Place;
+use crate::base::ByAddress;
 use crate::ports::storage::Store;
 use crate::tools::shared_draft::{SaveResult, SharedDraft};
 
@@ -90,6 +92,8 @@ pub(super) struct Earlier {
     /// The title of that step.
     pub(super) title: String,
     pub(super) files: Vec<SourceFile>,
+    /// What the starter of the present step has added since.
+    pub(super) changes: ByAddress<Vec<Change>>,
 }
 
 impl Earlier {
@@ -98,7 +102,9 @@ impl Earlier {
         let pairs = place.entry.exercise.steps[..=place.index].windows(2).rev();
         pairs.take_while(|pair| pair[1].continues).find_map(|pair| {
             let files = Draft::load(&pair[0].key, store).files?;
-            Some(Self { title: pair[0].title.clone(), files })
+            let known = pair[0].solution.as_ref().unwrap_or(&pair[0].starter);
+            let changes = changes::between(known, &place.step().starter, &files[0].text);
+            Some(Self { title: pair[0].title.clone(), files, changes: ByAddress::new(changes) })
         })
     }
 }

@@ -35,10 +35,6 @@ impl Place {
         SavedRun { title: self.entry.exercise.title.clone(), ..self.step().run_with(program) }
     }
 
-    pub(super) fn previous(&self) -> Option<&Step> {
-        self.entry.exercise.steps.get(self.index.checked_sub(1)?)
-    }
-
     pub(super) fn next(&self) -> Option<&Step> {
         self.entry.exercise.steps.get(self.index + 1)
     }

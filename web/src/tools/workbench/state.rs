@@ -24,11 +24,11 @@ use self::inquiry::Inquiry;
 use super::checks::{Checks, Phase, ReplayedRun};
 use super::drafts::{Draft, Earlier, Storage};
 use super::library::{Library, Place};
-use super::source;
+use super::{EDITOR_ID, source};
 use crate::base::ByAddress;
 use crate::ports::storage::Store;
 use crate::session::CodeError;
-use crate::ui::effect::Effects;
+use crate::ui::effect::{Effect, Effects};
 use crate::ui::intent::{Code, Panel, WorkbenchIntent};
 use crate::workspace::{Workbench, Workspace};
 
@@ -66,7 +66,12 @@ pub(super) struct State<S> {
     pub(super) file: usize,
     /// Counts the times that other code has replaced that in the editor. Undo ends there.
     pub(super) generation: u32,
-    pub(super) panel: Option<Panel>,
+    /// The panel in front, in a window that shows one at a time.
+    pub(super) panel: Panel,
+    /// The panel that a large window shows together with the run and the checks.
+    pub(super) text_panel: Panel,
+    /// Whether the latest edit has taken changes from the starter, whose gaps are still open.
+    pub(super) has_merged: bool,
     /// How many hints are shown.
     pub(super) hints: usize,
     /// Why the picture still shows earlier code.
@@ -81,7 +86,7 @@ pub(super) struct State<S> {
     edited_at_us: Option<u64>,
     /// Whether the code arrived too large to run. The consent for the run on screen is not for it.
     needs_consent: bool,
-    /// Whether the page was in the lecture view, which starts without a text above the editor.
+    /// Whether the page was in the lecture view, which starts with the run in front.
     was_lecture: bool,
     /// The code that [`Workbench::load`] has shown last.
     pub(super) loaded: Option<Program>,
@@ -104,7 +109,9 @@ impl<S: Store> State<S> {
             inquiry: None,
             file: 0,
             generation: 0,
-            panel: Some(Panel::Task),
+            panel: Panel::Run,
+            text_panel: Panel::Console,
+            has_merged: false,
             hints: 0,
             error: None,
             is_too_long_for_link: false,
@@ -140,17 +147,26 @@ impl<S: Store> State<S> {
         self.checks.get(&self.program.step)
     }
 
+    fn select_panel(&mut self, panel: Panel) {
+        self.panel = panel;
+        if !matches!(panel, Panel::Run | Panel::Checks) {
+            self.text_panel = panel;
+        }
+    }
+
     /// Shows a program that the user has not just typed.
     fn adopt(&mut self, program: Program) {
         self.library.add_lesson(&program.step);
         let place = self.library.find(&program.step, &[]).ok();
         if program.step != self.program.step || place != self.place {
             self.stop_checks();
-            (self.place, self.hints, self.panel) = (place, 0, Some(Panel::Task));
+            self.text_panel = if place.is_some() { Panel::Task } else { Panel::Console };
+            (self.place, self.hints, self.panel) = (place, 0, Panel::Run);
         }
         self.draft = Draft::load(&program.step, &self.storage);
         self.earlier = self.place.as_ref().and_then(|it| Earlier::load(it, &self.storage));
         self.waits_for_edit = false;
+        self.has_merged = false;
         self.needs_consent = program.validate().is_err();
         (self.program, self.file, self.generation) = (program, 0, self.generation + 1);
         (self.error, self.draft_event, self.edited_at_us) = (None, None, None);
@@ -174,6 +190,10 @@ impl<S: Store> State<S> {
     }
 }
 
+fn focus_editor(fx: &mut Effects) {
+    fx.push(Effect::FocusEditor(EDITOR_ID.to_owned()));
+}
+
 impl<S: Store> Workbench for State<S> {
     fn update(
         &mut self,
@@ -195,15 +215,16 @@ impl<S: Store> Workbench for State<S> {
             WorkbenchIntent::Version(intent) => self.handle_version(intent, workspace, fx),
             WorkbenchIntent::SelectFile(index) => {
                 self.file = index.min(self.program.files.len() - 1);
+                focus_editor(fx);
             }
             WorkbenchIntent::AddFile(name) => self.add_file(&name, workspace, fx)?,
             WorkbenchIntent::RemoveFile => self.remove_file(workspace, fx),
-            WorkbenchIntent::SaveFile => self.save_file(fx),
+            WorkbenchIntent::SaveFiles => self.save_files(fx),
             WorkbenchIntent::SaveTypes => opening::save_types(fx),
             WorkbenchIntent::CopyAddress => self.copy_address(workspace, fx),
-            WorkbenchIntent::Toggle(panel) => {
-                self.panel = Some(panel).filter(|_| self.panel != Some(panel));
-            }
+            WorkbenchIntent::SelectPanel(panel) => self.select_panel(panel),
+            WorkbenchIntent::MergeChanges => self.take_changes(None, workspace, fx),
+            WorkbenchIntent::TakeChange(index) => self.take_changes(Some(index), workspace, fx),
             WorkbenchIntent::NextHint => self.hints += 1,
             WorkbenchIntent::RunChecks => self.run_checks(workspace, fx)?,
             WorkbenchIntent::LeaveReplay => self.leave_replay(workspace, fx)?,
@@ -226,12 +247,14 @@ impl<S: Store> Workbench for State<S> {
         let Some(program) = workspace.pane().run.program() else { return self.stop_checks() };
         if *program != self.program {
             self.adopt(program.clone());
+            // Code that comes with a link is there for its run.
+            self.show_run();
             self.is_too_long_for_link = workspace.pane().run.is_code_too_long_for_link();
         }
         if !std::mem::replace(&mut self.was_lecture, workspace.view.is_lecture) && self.was_lecture
         {
             // A new editor scrolls to the marked line, which the larger text has moved.
-            (self.panel, self.generation) = (None, self.generation + 1);
+            (self.panel, self.generation) = (Panel::Run, self.generation + 1);
         }
         self.error.take_if(|_| workspace.pane().run.edited.is_none());
         self.follow_failure(workspace.pane());
@@ -240,6 +263,10 @@ impl<S: Store> Workbench for State<S> {
         if self.transcript_frame.replace(frame.clone()).as_ref() != Some(frame) {
             self.transcript = ByAddress::new(run.simulation.timeline().transcript());
         }
+    }
+
+    fn show_run(&mut self) {
+        self.panel = Panel::Run;
     }
 
     fn reload_storage(&mut self) {

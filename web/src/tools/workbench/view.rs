@@ -1,5 +1,6 @@
-//! The workbench as a function of its state: the steps, a text, the editor and the checks.
+//! The workbench as a function of its state: the steps and the editor, and the panels beside them.
 
+mod changes;
 mod checks;
 mod code_menu;
 mod console;
@@ -7,25 +8,27 @@ mod headline;
 mod interface;
 mod listing;
 mod misstep;
+mod panels;
 mod splitter;
 mod summaries;
 mod task;
 
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
 use catalog::slide_checks;
-use view_model::{SettingKind, SourceKind, SourceLine, Transcript};
-use yew::{Callback, Event, Html, KeyboardEvent, classes, html};
+use view_model::{SettingKind, SourceKind, SourceLine};
+use yew::{Callback, Event, Html, KeyboardEvent, classes, html, use_mut_ref};
 
 use self::code_menu::CodeMenu;
-use self::console::Console;
-use self::interface::Interface;
 use self::splitter::Splitter;
 use self::summaries::summaries;
-use self::task::Task;
-use super::code_editor::{CodeEditor, Marker, MarkerKind};
+use super::code_editor::{CodeEditor, History, Marker, MarkerKind};
 use super::library::Place;
 use super::state::{DraftEvent, State};
-use crate::ports::events;
+use crate::base::ByAddress;
 use crate::ports::storage::Store;
+use crate::ports::{events, media};
 use crate::session::CodeError;
 use crate::ui::intent::{
     Code, DeckIntent, Intent, Panel, PlaybackAction, RunIntent, WorkbenchIntent,
@@ -56,7 +59,13 @@ impl<S: Store> WorkbenchView for State<S> {
 }
 
 fn workbench<S: Store>(state: &State<S>, workspace: &Workspace, intent: &Callback<Intent>) -> Html {
-    let panel = state.panel.filter(|it| *it != Panel::Task || state.place.is_some());
+    // A phone scrolls through all panels, and an audience needs the picture as large as it can be.
+    let is_tabbed = !media::is_narrow() && (!media::is_large() || workspace.view.is_lecture);
+    let class = classes!(
+        "workbench",
+        if is_tabbed { "is-tabbed" } else { "is-tiled" },
+        (is_tabbed && state.panel != Panel::Run).then_some("covers-run"),
+    );
     let is_replay = state.is_replay(workspace);
     let is_in_talk = workspace.talk().is_some();
     let onkeydown = forward(intent, move |event: KeyboardEvent| {
@@ -74,7 +83,7 @@ fn workbench<S: Store>(state: &State<S>, workspace: &Workspace, intent: &Callbac
     });
     html! {
         <>
-            <section class="workbench" aria-label="Workbench" {onkeydown} {onpaste}>
+            <section {class} aria-label="Workbench" {onkeydown} {onpaste}>
                 <div class="workbench-head">
                     if is_in_talk { { back_to_talk(intent) } }
                     { match &state.place {
@@ -82,9 +91,6 @@ fn workbench<S: Store>(state: &State<S>, workspace: &Workspace, intent: &Callbac
                         None => workloads(workspace, intent),
                     } }
                     <div class="workbench-tools">
-                        if state.place.is_some() { { toggle(Panel::Task, panel, "Task", intent) } }
-                        { toggle(Panel::Interface, panel, "Interface", intent) }
-                        { toggle(Panel::Console, panel, &console_label(&state.transcript), intent) }
                         if is_replay {
                             { button(
                                 "leave-replay",
@@ -96,21 +102,19 @@ fn workbench<S: Store>(state: &State<S>, workspace: &Workspace, intent: &Callbac
                         <CodeMenu offers={code_menu::offers(state)} intent={intent.clone()} />
                     </div>
                 </div>
-                { panel.map(|panel| panel_text(panel, state, workspace, intent)) }
-                if panel.is_some() { <Splitter split={&splitter::TEXT} /> }
-                <div class="workbench-remarks" role="status">
-                    { remarks(state, workspace, intent) }
+                <div class="workbench-editor">
+                    <div class="workbench-remarks" role="status">
+                        { remarks(state, workspace, intent) }
+                    </div>
+                    { file_tabs(state, intent) }
+                    <div class="workbench-code">{ editor(state, intent) }</div>
+                    <div class="workbench-remarks" role="status">
+                        { error(state, workspace, intent) }
+                    </div>
                 </div>
-                { file_tabs(state, intent) }
-                <div class="workbench-code">{ editor(state, intent) }</div>
-                <div class="workbench-remarks" role="status">
-                    { error(state, workspace, intent) }
-                </div>
-                if panel.is_none() && state.current_checks().is_some() {
-                    <Splitter split={&splitter::RESULTS} />
-                }
-                { checks::panel(state, workspace, intent) }
+                { panels::view(state, is_tabbed, workspace, intent) }
             </section>
+            if !is_tabbed { <Splitter split={&splitter::PANELS} /> }
             <Splitter split={&splitter::WORKBENCH} />
         </>
     }
@@ -126,40 +130,12 @@ fn back_to_talk(intent: &Callback<Intent>) -> Html {
     }
 }
 
-/// The text above the editor.
-fn panel_text<S: Store>(
-    panel: Panel,
-    state: &State<S>,
-    workspace: &Workspace,
-    intent: &Callback<Intent>,
-) -> Html {
-    match panel {
-        Panel::Task => html! {
-            if let Some(place) = &state.place {
-                <Task
-                    place={place.clone()}
-                    hints={state.hints}
-                    continues={state.earlier.is_some()}
-                    intent={intent.clone()}
-                />
-            }
-        },
-        Panel::Interface => html! {
-            <Interface
-                workload={workspace.pane().data.workload().to_owned()}
-                problem={state.program.problem.clone()}
-            />
-        },
-        Panel::Console => html! { <Console transcript={state.transcript.clone()} /> },
-    }
-}
-
 /// Ctrl+Enter runs the checks. In the editor, Ctrl+S saves the code.
 fn shortcut(event: &KeyboardEvent) -> Option<Intent> {
     let intent = match event.key().as_str() {
         _ if !(event.ctrl_key() || event.meta_key()) || event.repeat() => return None,
         "Enter" => WorkbenchIntent::RunChecks,
-        "s" => WorkbenchIntent::SaveFile,
+        "s" => WorkbenchIntent::SaveFiles,
         _ => return None,
     };
     event.prevent_default();
@@ -229,32 +205,6 @@ fn workloads(workspace: &Workspace, intent: &Callback<Intent>) -> Html {
     }
 }
 
-fn console_label(transcript: &Transcript) -> String {
-    match transcript.outputs.len() {
-        0 => "Console".to_owned(),
-        count => format!("Console ({count})"),
-    }
-}
-
-fn toggle(panel: Panel, shown: Option<Panel>, label: &str, intent: &Callback<Intent>) -> Html {
-    let id = match panel {
-        Panel::Task => "show-task",
-        Panel::Interface => "show-interface",
-        Panel::Console => "show-console",
-    };
-    html! {
-        <button
-            type="button"
-            {id}
-            class="button quiet small"
-            aria-expanded={(shown == Some(panel)).to_string()}
-            onclick={intent.reform(move |_| WorkbenchIntent::Toggle(panel).into())}
-        >
-            { label }
-        </button>
-    }
-}
-
 fn remark(class: &'static str, text: &str, action: Html) -> Html {
     html! { <div class={classes!("remark", class)}><p>{ text }</p>{ action }</div> }
 }
@@ -262,7 +212,7 @@ fn remark(class: &'static str, text: &str, action: Html) -> Html {
 /// Says whose code this is, and where it is not kept.
 fn remarks<S: Store>(state: &State<S>, workspace: &Workspace, intent: &Callback<Intent>) -> Html {
     let back = |label, code| button("back-to-draft", label, WorkbenchIntent::Show(code), intent);
-    let save = || button("save-unsaved", "Save file", WorkbenchIntent::SaveFile, intent);
+    let save = || button("save-unsaved", "Save the code", WorkbenchIntent::SaveFiles, intent);
     let is_draft = state.shows(Code::Draft);
     let is_from_slide = slide_checks::is_key(&state.program.step);
     let own = match (&state.draft.files, &state.earlier) {
@@ -287,7 +237,16 @@ fn remarks<S: Store>(state: &State<S>, workspace: &Workspace, intent: &Callback<
             let title = state.earlier.as_ref().map_or("", |it| &it.title);
             let starter = WorkbenchIntent::Show(Code::Starter);
             let starter = button("use-starter", "Use the starter instead", starter, intent);
-            remark("", &format!("This is your program from {title}."), starter)
+            let show = WorkbenchIntent::SelectPanel(Panel::Changes);
+            let actions = html! {
+                <>
+                    if panels::has_changes(state) {
+                        { button("see-changes", "See what is new", show, intent) }
+                    }
+                    { starter }
+                </>
+            };
+            remark("", &format!("This is your program from {title}."), actions)
         }
         (None, Some(own)) if state.shows(Code::Starter) => {
             remark("", "This is the starter code.", back("Back to my code", own))
@@ -357,8 +316,8 @@ fn editor<S: Store>(state: &State<S>, intent: &Callback<Intent>) -> Html {
     let error = if let Some(CodeError::At(line)) = &state.error { Some(line) } else { None };
     let marker = error.or(state.source.as_ref()).filter(|it| it.file == file.name).map(marker);
     let marker = marker.or_else(|| misstep::marker(state.misstep()?, &file.name));
-    let marker = marker.or_else(|| first_gap(&file.text).filter(|_| state.shows(Code::Starter)));
-    let key = format!("{} {}", state.generation, file.name);
+    let marker = marker.or_else(|| first_gap(state, &file.text));
+    let key = state.generation;
     html! {
         <Editor
             {key}
@@ -374,13 +333,20 @@ fn marker(SourceLine { line, kind, label, .. }: &SourceLine) -> Marker {
     let kind = match kind {
         SourceKind::Sent => MarkerKind::Source,
         SourceKind::Failed => MarkerKind::Error,
+        SourceKind::Syntax => MarkerKind::Syntax,
     };
     Marker { line: *line, kind, text: label.clone(), path: Vec::new() }
 }
 
-/// The first place in a starter that is left to the user.
-fn first_gap(starter: &str) -> Option<Marker> {
-    let (line, _) = (1..).zip(starter.lines()).find(|(_, text)| text.contains("// TODO"))?;
+/// The first place that the starter leaves to the user, until they edit it.
+fn first_gap<S: Store>(state: &State<S>, code: &str) -> Option<Marker> {
+    let starter = state.files_of(Code::Starter)?;
+    if !state.has_merged && starter != state.program.files {
+        return None;
+    }
+    // The user may have left the marks of an earlier step in their code.
+    let is_gap = |text: &str| text.contains("// TODO") && starter[0].text.contains(text);
+    let (line, _) = (1..).zip(code.lines()).find(|(_, text)| is_gap(text))?;
     Some(Marker {
         line,
         kind: MarkerKind::Source,
@@ -397,15 +363,21 @@ struct EditorProps {
     intent: Callback<Intent>,
 }
 
-/// Keeps the code from being coloured again in every frame of a run.
+/// Keeps the history of each file, and the code from being coloured again in every frame of a run.
 #[yew::function_component]
 fn Editor(EditorProps { name, text, marker, intent }: &EditorProps) -> Html {
     let on_change = intent.reform(|text| WorkbenchIntent::Edit(text).into());
+    let histories = use_mut_ref(BTreeMap::new);
+    let line = marker.as_ref().map_or(1, |marker| marker.line);
+    let open = || ByAddress::new(RefCell::new(History::new(text, line)));
+    let history = histories.borrow_mut().entry(name.clone()).or_insert_with(open).clone();
     html! {
         <CodeEditor
+            key={name.clone()}
             label={format!("Code of {name}")}
             text={text.clone()}
             marker={marker.clone()}
+            {history}
             {on_change}
         />
     }
@@ -414,11 +386,17 @@ fn Editor(EditorProps { name, text, marker, intent }: &EditorProps) -> Html {
 /// Says that the picture is not that of the code, and why if the editor does not.
 fn error<S: Store>(state: &State<S>, workspace: &Workspace, intent: &Callback<Intent>) -> Html {
     if let Some(error) = workspace.pane().run.code_error() {
-        let save = button("save-invalid", "Save file", WorkbenchIntent::SaveFile, intent);
+        let save = button("save-invalid", "Save the code", WorkbenchIntent::SaveFiles, intent);
         return remark("is-bad", &format!("{error}. Shorten it, or save it as a file."), save);
     }
     let cause = match &state.error {
         None => return Html::default(),
+        // An unfinished line is no reason for alarm. In the visible file it has its mark.
+        Some(CodeError::At(SourceLine { kind: SourceKind::Syntax, file, line, .. })) => {
+            let text = format!("Line {line} of {file} has a syntax error.");
+            let is_visible = state.index_of(file) == Some(state.file);
+            return if is_visible { Html::default() } else { remark("", &text, html! {}) };
+        }
         Some(CodeError::Invalid(error)) => return remark("is-bad", &format!("{error}."), html! {}),
         Some(CodeError::At(line)) if state.index_of(&line.file) == Some(state.file) => {
             String::new()

@@ -27,11 +27,16 @@ pub(crate) enum WorkbenchIntent {
     SelectFile(usize),
     AddFile(String),
     RemoveFile,
-    SaveFile,
+    /// Downloads every file of the program.
+    SaveFiles,
     /// Downloads the type file for other editors.
     SaveTypes,
     CopyAddress,
-    Toggle(Panel),
+    SelectPanel(Panel),
+    /// Takes every change of the starter that leaves the user's own lines alone.
+    MergeChanges,
+    /// Takes the change with this index, even in place of the user's own lines.
+    TakeChange(usize),
     NextHint,
     RunChecks,
     StopChecks,
@@ -51,12 +56,16 @@ pub(crate) enum Code {
     PreviousStep,
 }
 
-/// A text above the editor.
+/// What is shown beside the editor. A large window shows the run, the checks and one of the others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Panel {
     Task,
-    Interface,
+    /// What the starter adds to the user's code from an earlier step.
+    Changes,
+    Run,
+    Checks,
     Console,
+    Interface,
 }
 
 impl WorkbenchIntent {

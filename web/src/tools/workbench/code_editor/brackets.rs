@@ -1,4 +1,4 @@
-//! Types brackets and quotation marks in pairs.
+//! Types brackets and quotation marks in pairs, and finds the brackets that belong together.
 //!
 //! Invariant: whoever also types the closing characters gets the text that they typed.
 
@@ -6,10 +6,11 @@ use std::cmp::Ordering;
 use std::ops::Range;
 
 use super::edit::{Edit, line_start};
-use super::tokens::{self, TokenKind};
+use super::tokens::{self, Carry, TokenKind};
 
 const PAIRS: [(char, char); 6] =
     [('(', ')'), ('[', ']'), ('{', '}'), ('"', '"'), ('\'', '\''), ('`', '`')];
+pub(super) const BRACKETS: [char; 6] = ['(', ')', '[', ']', '{', '}'];
 
 /// The edit that typing a character makes. `None` if it is only inserted.
 pub(super) fn on_type(typed: char, text: &str, selection: Range<usize>) -> Option<Edit> {
@@ -73,6 +74,78 @@ fn count(text: &str, bracket: char) -> usize {
     code.map(|(_, text)| text.matches(bracket).count()).sum()
 }
 
+/// A line, with the offsets in the whole text of its brackets outside strings and comments.
+struct ScannedLine<'a> {
+    start: usize,
+    text: &'a str,
+    before: Carry,
+    brackets: Vec<(usize, char)>,
+}
+
+fn scan(text: &str) -> Vec<ScannedLine<'_>> {
+    let mut lines = Vec::new();
+    let mut offset = 0;
+    let mut carry = Carry::Nothing;
+    for text in text.split('\n') {
+        let mut line = ScannedLine { start: offset, text, before: carry, brackets: Vec::new() };
+        let (tokens, next) = tokens::split(text, carry);
+        for (kind, token) in tokens {
+            if kind == TokenKind::Plain {
+                let found = token.char_indices().filter(|(_, sign)| BRACKETS.contains(sign));
+                line.brackets.extend(found.map(|(at, sign)| (offset + at, sign)));
+            }
+            offset += token.len();
+        }
+        offset += 1;
+        carry = next;
+        lines.push(line);
+    }
+    lines
+}
+
+const fn is_opening(bracket: char) -> bool {
+    matches!(bracket, '(' | '[' | '{')
+}
+
+/// The offsets of the bracket before the caret, or else after it, and of the one that matches it.
+pub(super) fn pair_at(text: &str, caret: usize) -> Option<[usize; 2]> {
+    let (before, after) = text.split_at(caret);
+    // Most keys end here, without a scan of the whole file.
+    let own = if before.ends_with(BRACKETS) {
+        caret - 1
+    } else if after.starts_with(BRACKETS) {
+        caret
+    } else {
+        return None;
+    };
+    let mut unclosed = Vec::new();
+    for (at, bracket) in scan(text).into_iter().flat_map(|line| line.brackets) {
+        if is_opening(bracket) {
+            unclosed.push((at, bracket));
+        } else if let Some((start, open)) = unclosed.pop()
+            && (start == own || at == own)
+        {
+            return PAIRS.contains(&(open, bracket)).then_some([start, at]);
+        }
+    }
+    None
+}
+
+/// The lines that begin outside all brackets, comments and strings, with their offsets.
+pub(crate) fn top_level_lines(text: &str) -> Vec<(usize, &str)> {
+    let mut lines = Vec::new();
+    let mut depth = 0_usize;
+    for line in scan(text) {
+        if depth == 0 && line.before == Carry::Nothing {
+            lines.push((line.start, line.text));
+        }
+        for (_, bracket) in line.brackets {
+            depth = if is_opening(bracket) { depth + 1 } else { depth.saturating_sub(1) };
+        }
+    }
+    lines
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -100,6 +173,23 @@ mod tests {
         ] {
             let result = apply(before, |text, selection| on_type(typed, text, selection));
             assert_eq!(result.as_deref(), after, "{typed} in {before:?}");
+        }
+    }
+
+    #[test]
+    fn finds_the_matching_bracket() {
+        for (marked, pair) in [
+            ("f(a[0])|", Some([1, 6])),
+            ("f|(a[0])", Some([1, 6])),
+            ("f(a[0]|)", Some([3, 5])),
+            ("é{|\n'}' // }\n}", Some([2, 13])),
+            ("f(a|b)", None),
+            ("f(|a", None),
+            ("f(a]|", None),
+            ("'(|)'", None),
+        ] {
+            let caret = marked.find('|').unwrap();
+            assert_eq!(pair_at(&marked.replace('|', ""), caret), pair, "{marked}");
         }
     }
 

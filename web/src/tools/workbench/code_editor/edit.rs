@@ -17,6 +17,13 @@ impl Edit {
         Self { range, text, selection: caret..caret }
     }
 
+    /// The edit that turns one text into another, and leaves their common start and end alone.
+    pub(super) fn between(old: &str, new: &str) -> Self {
+        let start = common_length(old.chars(), new.chars());
+        let end = common_length(old[start..].chars().rev(), new[start..].chars().rev());
+        Self::insert(start..old.len() - end, new[start..new.len() - end].to_owned())
+    }
+
     /// Changes each line that the selection touches.
     pub(super) fn map_lines(
         text: &str,
@@ -34,6 +41,11 @@ impl Edit {
         };
         Self { range, text: lines, selection }
     }
+}
+
+fn common_length(left: impl Iterator<Item = char>, right: impl Iterator<Item = char>) -> usize {
+    let common = left.zip(right).take_while(|(left, right)| left == right);
+    common.map(|(character, _)| character.len_utf8()).sum()
 }
 
 /// The whole lines that a selection touches, without the last line break.

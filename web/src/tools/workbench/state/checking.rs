@@ -15,7 +15,7 @@ use crate::ports::storage::Store;
 use crate::tools::workbench::checks::{Checks, Phase, ReplayedRun};
 use crate::tools::workbench::library::Place;
 use crate::ui::effect::{Effect, Effects};
-use crate::ui::intent::Code;
+use crate::ui::intent::{Code, Panel};
 use crate::workspace::Workspace;
 
 impl<S: Store> State<S> {
@@ -42,8 +42,7 @@ impl<S: Store> State<S> {
         engine::allow(&Program { files: self.program.files.clone(), ..step.program("") });
         workspace.release_code(fx);
         self.checks.insert(self.program.step.clone(), Checks::start(&step, &self.program, fx));
-        // The results need the room of the task.
-        self.panel = None;
+        self.select_panel(Panel::Checks);
         Ok(())
     }
 
@@ -136,6 +135,7 @@ impl<S: Store> State<S> {
         workspace: &mut Workspace,
         fx: &mut Effects,
     ) -> Result<(), String> {
+        self.select_panel(Panel::Run);
         fx.push(Effect::FocusAfterRender("stage"));
         self.replay(index, workspace, fx)
     }

@@ -2,14 +2,14 @@
 
 use run_format::{Program, SourceFile};
 
-use super::{DraftEvent, State};
+use super::{DraftEvent, State, focus_editor};
 use crate::ports::engine;
 use crate::ports::storage::Store;
 use crate::session::OnFailure;
 use crate::tools::shared_draft::SaveResult;
-use crate::tools::workbench::{files, is_code};
+use crate::tools::workbench::{changes, files, is_code};
 use crate::ui::effect::{Effect, Effects};
-use crate::ui::intent::{Code, VersionIntent, WorkbenchIntent};
+use crate::ui::intent::{Code, Panel, VersionIntent, WorkbenchIntent};
 use crate::workspace::Workspace;
 
 /// The pause in typing after which the run plays again.
@@ -20,6 +20,7 @@ impl<S: Store> State<S> {
         let mut files = self.program.files.clone();
         files[self.file].text = text;
         self.store(files);
+        self.has_merged = false;
         self.edited_at_us = Some(workspace.session.at_us());
         if workspace.pane().run.simulation.is_held() {
             // Nothing runs, and the Run button must find the latest code.
@@ -28,6 +29,27 @@ impl<S: Store> State<S> {
             workspace.session.runs.active.run.edit_code(&self.program, fx);
             fx.push(Effect::SendLater(PAUSE_MS, WorkbenchIntent::Rerun.into()));
         }
+    }
+
+    /// Edits the main file: takes one change of the starter, or else all that are safe.
+    pub(super) fn take_changes(
+        &mut self,
+        index: Option<usize>,
+        workspace: &mut Workspace,
+        fx: &mut Effects,
+    ) {
+        let Some(earlier) = &self.earlier else { return };
+        let code = &self.program.files[0].text;
+        let text = match index.map(|index| earlier.changes.get(index)) {
+            None => changes::merge(&earlier.changes, code),
+            Some(Some(change)) => change.apply(code),
+            // The click has arrived after another step has opened.
+            Some(None) => return,
+        };
+        self.file = 0;
+        self.edit(text, workspace, fx);
+        self.has_merged = true;
+        focus_editor(fx);
     }
 
     /// Makes an edit of the code in the editor the user's draft.
@@ -63,6 +85,7 @@ impl<S: Store> State<S> {
 
     pub(super) fn show_error(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
         self.replace_program(OnFailure::Show, workspace, fx);
+        self.select_panel(Panel::Run);
     }
 
     fn replace_program(
@@ -141,6 +164,7 @@ impl<S: Store> State<S> {
         self.file = program.files.len() - 1;
         self.store(program.files);
         self.rerun(workspace, fx);
+        focus_editor(fx);
         Ok(())
     }
 
@@ -149,7 +173,10 @@ impl<S: Store> State<S> {
         let mut files = self.program.files.clone();
         if 0 < self.file {
             files.remove(self.file);
+            // The other files are unchanged, and keep their undo history.
+            let generation = self.generation;
             self.replace_draft(files, workspace, fx);
+            self.generation = generation;
         }
     }
 }

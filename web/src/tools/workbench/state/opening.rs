@@ -5,7 +5,7 @@ use catalog::links::{EXERCISE_PARAMETER, Link};
 use playback::Seek;
 use run_format::{Program, SavedRun, SourceFile};
 
-use super::{FREE, State};
+use super::{FREE, State, focus_editor};
 use crate::pane::run::{self, Origin};
 use crate::ports::engine;
 use crate::ports::storage::Store;
@@ -13,7 +13,7 @@ use crate::tools::workbench::drafts::{Draft, Earlier};
 use crate::tools::workbench::library::Library;
 use crate::tools::workbench::{TASK_ID, files, is_exercise};
 use crate::ui::effect::{Effect, Effects};
-use crate::ui::intent::{Code, WorkbenchIntent};
+use crate::ui::intent::{Code, Panel, WorkbenchIntent};
 use crate::workspace::Workspace;
 
 /// The workload that [`FREE_STARTER`] passes.
@@ -61,11 +61,12 @@ impl<S: Store> State<S> {
         if is_next && !program.step.is_empty() {
             fx.push(Effect::FocusAfterRender(TASK_ID));
         } else {
-            fx.push(Effect::FocusEditor("code-text".to_owned()));
+            focus_editor(fx);
         }
         fx.push(Effect::CloseDialog);
         workspace.session.runs.active.run.edit_code(&program, fx);
         self.adopt(program);
+        self.select_panel(if self.place.is_some() { Panel::Task } else { Panel::Run });
         self.waits_for_edit = is_new;
         self.is_too_long_for_link = workspace.pane().run.is_code_too_long_for_link();
         self.request_start(workspace, fx);
@@ -128,6 +129,8 @@ impl<S: Store> State<S> {
         }
         fx.push(Effect::CloseDialog);
         self.replace_draft(program.files, workspace, fx);
+        // The request to run new code is in the picture.
+        self.select_panel(Panel::Run);
         Ok(())
     }
 
@@ -178,10 +181,16 @@ impl<S: Store> State<S> {
         Ok(())
     }
 
-    pub(super) fn save_file(&self, fx: &mut Effects) {
-        let SourceFile { name, text } = self.program.files[self.file].clone();
-        let name = name.rsplit('/').next().unwrap_or_default().to_owned();
-        fx.push(Effect::Download { name, media_type: "text/javascript", text });
+    /// Downloads each file by itself. Opened together, they find their folders again.
+    pub(super) fn save_files(&self, fx: &mut Effects) {
+        for SourceFile { name, text } in self.program.files.clone() {
+            let name = name.rsplit('/').next().unwrap_or_default().to_owned();
+            fx.push(Effect::Download { name, media_type: "text/javascript", text });
+        }
+        let count = self.program.files.len();
+        if 1 < count {
+            fx.notify(format!("Downloading {count} files. The browser may ask you to allow that"));
+        }
     }
 
     /// Copies the address of the step, which has no code.

@@ -13,7 +13,7 @@ use crate::ui::effect::{Effect, Effects};
 use crate::ui::intent::WorkbenchIntent::{
     AddFile, Edit, Open, RemoveFile, Rerun, RunChecks, Show, ShowError,
 };
-use crate::workspace::Restart;
+use crate::workspace::{Headline, Restart, WorkbenchView};
 
 const EXERCISE: &str = r#"
 exercise = 1
@@ -111,7 +111,7 @@ impl Tab {
         self.send(RunChecks);
         let mut report = Report::waiting(&self.state.place.as_ref().unwrap().step().checks);
         report.checks.iter_mut().for_each(|check| check.status = Status::Passed);
-        let progress = JobProgress::Checks(report.to_json());
+        let progress = JobProgress::Checks { report: report.to_json(), elapsed_ms: 0 };
         self.state.update_checks(progress, &mut self.workspace, &mut self.fx);
     }
 }
@@ -141,7 +141,81 @@ fn broken_code_keeps_picture_but_is_shared() {
     tab.type_code("BROKEN");
     tab.send(ShowError);
     assert_eq!((tab.simulated_text(), &tab.state.error), ("BROKEN", &None));
-    assert_eq!(tab.state.source.as_ref().map(|it| it.kind), Some(SourceKind::Failed));
+    assert_eq!(tab.state.source.as_ref().map(|it| it.kind), Some(SourceKind::Syntax));
+}
+
+#[test]
+fn unfinished_line_keeps_the_failure_on_screen() {
+    const TYPO: &str = "function onStart(node) { node.setTimer('t', 5); }\n\
+                        function onTimer() { curentTerm++; }\n";
+    test_support::with_real_engine(|| {
+        let mut tab = Tab::new(&MemoryStore::default());
+        tab.type_code(TYPO);
+        tab.workspace.session.seek(Seek::To(100_000), &mut tab.fx);
+        tab.state.follow(&tab.workspace);
+        let failure = |tab: &Tab| {
+            let line = tab.state.source.as_ref().map(|source| (source.line, source.kind));
+            (line, tab.workspace.session.at_us())
+        };
+        let before = failure(&tab);
+        assert!(before.0 == Some((2, SourceKind::Failed)) && 0 < before.1, "{before:?}");
+        for (line, is_syntax) in [("let x =", true), ("let x = y", false)] {
+            tab.type_code(&format!("{TYPO}{line}"));
+            assert_eq!(tab.state.error.as_ref().map(CodeError::is_syntax), Some(is_syntax));
+            assert_eq!((tab.simulated_text(), tab.workspace.session.at_us()), (TYPO, before.1));
+            let headline = tab.state.headline(&tab.workspace);
+            assert_eq!(matches!(headline, Some(Headline::Notice { .. })), !is_syntax);
+        }
+        tab.type_code(&format!("{TYPO}let x = 1;"));
+        assert_eq!((failure(&tab), &tab.state.error), (before, &None));
+    });
+}
+
+#[test]
+fn panel_follows_the_work() {
+    let mut tab = Tab::new(&MemoryStore::default());
+    let panels = |tab: &Tab| (tab.state.panel, tab.state.text_panel);
+    tab.type_code("// mine");
+    assert_eq!(panels(&tab), (Panel::Task, Panel::Task));
+    tab.send(WorkbenchIntent::SelectPanel(Panel::Console));
+    tab.send(RunChecks);
+    assert_eq!(panels(&tab), (Panel::Checks, Panel::Console));
+    tab.send(WorkbenchIntent::Replay(0));
+    assert_eq!(panels(&tab), (Panel::Run, Panel::Console));
+    tab.send(Open("quiz/two".to_owned()));
+    assert_eq!(panels(&tab), (Panel::Task, Panel::Task));
+    tab.open_link("// theirs");
+    assert_eq!(panels(&tab), (Panel::Run, Panel::Task));
+    tab.send(Open(FREE.to_owned()));
+    assert_eq!(panels(&tab), (Panel::Run, Panel::Console));
+}
+
+#[test]
+fn save_downloads_every_file() {
+    let mut tab = Tab::new(&MemoryStore::default());
+    tab.send(AddFile("lib/util".to_owned()));
+    tab.type_code("// util");
+    tab.send(WorkbenchIntent::SaveFiles);
+    let downloads = tab.fx.queue.iter().filter_map(|effect| match effect {
+        Effect::Download { name, text, .. } => Some((name.as_str(), text.as_str())),
+        _ => None,
+    });
+    assert_eq!(downloads.collect::<Vec<_>>(), [("node.js", "// starter"), ("util.js", "// util")]);
+}
+
+#[test]
+fn merged_changes_become_the_draft_of_the_next_step() {
+    let mut tab = Tab::new(&MemoryStore::default());
+    tab.send(Open("raft/election".to_owned()));
+    let own = tab.text().replace("function onVote(node, from, msg) {", "function onVote(mine) {");
+    tab.type_code(&own);
+    tab.send(Open("raft/replication".to_owned()));
+    assert_eq!(tab.text(), own);
+    tab.send(WorkbenchIntent::MergeChanges);
+    assert!(tab.text().contains("onVote(mine)") && tab.text().contains("function onAppendReply"));
+    assert!(tab.state.shows(Code::Draft));
+    tab.send(Open("raft/election".to_owned()));
+    assert_eq!(tab.text(), own);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The checks below the editor: their progress, their results, and the way on.
+//! The panel of the checks: their progress, their results, and the way on.
 
 use catalog::exercises::{CheckReport, Status, StepVerdict};
 use yew::{Callback, Html, classes, html};
@@ -20,24 +20,18 @@ pub(super) fn panel<S: Store>(
     let checks = state.current_checks();
     let is_stale = checks.is_some_and(|it| state.is_stale(it, workspace));
     let is_running = checks.is_some_and(|it| it.phase == Phase::Running);
-    let has_passed =
-        !is_stale && checks.is_some_and(|it| it.phase == Phase::Finished && it.report.has_passed());
+    let has_passed = has_passed(state, workspace);
     let place = state.place.as_ref();
     let status = match checks {
         None => "Will it survive faults?".to_owned(),
         Some(_) if is_stale && !is_running => "These results are out of date.".to_owned(),
         Some(checks) => summary(checks),
     };
-    let (label, sent) = match is_running {
-        true => ("Stop", WorkbenchIntent::StopChecks),
-        false => ("Run checks", WorkbenchIntent::RunChecks),
-    };
     // The misstep of a check is in its row. That of a link or of edited code has none.
     let misstep = state.misstep().map(|it| misstep::paragraph(it, intent));
     let replayed = checks.and_then(|it| it.report.checks.get(it.replayed?)?.status.failure());
     let is_in_row = !is_stale && replayed.is_some_and(|it| it.misstep.as_ref() == state.misstep());
     let (in_row, on_top) = if is_in_row { (misstep, None) } else { (None, misstep) };
-    let is_primary = !(is_running || has_passed && place.is_some());
     html! {
         <section
             class={classes!(
@@ -58,15 +52,10 @@ pub(super) fn panel<S: Store>(
                         aria-label="Progress of the checks"
                     />
                 }
-                <button
-                    type="button"
-                    id="run-checks"
-                    class={classes!("button", is_primary.then_some("primary"))}
-                    title={(!is_running).then_some("Run the checks (Ctrl+Enter)")}
-                    onclick={intent.reform(move |_| sent.clone().into())}
-                >
-                    { label }
-                </button>
+                // Outside the status, so that a screen reader does not announce each estimate.
+                if let Some(time_left) = checks.and_then(Checks::time_left) {
+                    <span id="checks-time-left" class="hint">{ time_left }</span>
+                }
                 if let Some(place) = place.filter(|_| has_passed) { { next(place, intent) } }
             </div>
             { on_top }
@@ -82,6 +71,37 @@ pub(super) fn panel<S: Store>(
                 </div>
             }
         </section>
+    }
+}
+
+/// Whether the code in the editor has passed all checks.
+fn has_passed<S: Store>(state: &State<S>, workspace: &Workspace) -> bool {
+    let current = state.current_checks().filter(|checks| !state.is_stale(checks, workspace));
+    current.is_some_and(|checks| checks.phase == Phase::Finished && checks.report.has_passed())
+}
+
+/// The button that starts or stops the checks.
+pub(super) fn run_button<S: Store>(
+    state: &State<S>,
+    workspace: &Workspace,
+    intent: &Callback<Intent>,
+) -> Html {
+    let is_running = state.current_checks().is_some_and(|checks| checks.phase == Phase::Running);
+    let (label, sent) = match is_running {
+        true => ("Stop", WorkbenchIntent::StopChecks),
+        false => ("Run checks", WorkbenchIntent::RunChecks),
+    };
+    let is_primary = !(is_running || has_passed(state, workspace) && state.place.is_some());
+    html! {
+        <button
+            type="button"
+            id="run-checks"
+            class={classes!("button", is_primary.then_some("primary"))}
+            title={(!is_running).then_some("Run the checks (Ctrl+Enter)")}
+            onclick={intent.reform(move |_| sent.clone().into())}
+        >
+            { label }
+        </button>
     }
 }
 
@@ -172,8 +192,10 @@ fn row(
                     { "Replay" }
                 </button>
             }
-            if let Some(failure) = failure.filter(|_| checks.replayed == Some(index)) {
+            if let Some(failure) = failure {
                 <p class="check-detail">{ failure.explanation.clone() }</p>
+            }
+            if failure.is_some() && checks.replayed == Some(index) {
                 { misstep.cloned() }
                 if !check.hint.is_empty() {
                     <p class="check-detail hint">{ inline(&check.hint) }</p>

@@ -40,9 +40,13 @@ pub(super) fn offers<S: Store>(state: &State<S>) -> Offers {
         code.push(show("show-previous", &label, Code::PreviousStep));
     }
     let name = state.program.files.get(state.file).map_or("", |it| &it.name);
+    let save = match state.program.files.len() {
+        1 => format!("Save {name}"),
+        count => format!("Save all {count} files"),
+    };
     let mut file = vec![
         ("open-code", "Open code or an exercise…".to_owned(), Intent::of(PageAction::OpenFile)),
-        item("save-code", &format!("Save {name}"), WorkbenchIntent::SaveFile),
+        item("save-code", &save, WorkbenchIntent::SaveFiles),
         item("save-types", "Save the type file for another editor", WorkbenchIntent::SaveTypes),
     ];
     if 0 < state.file {

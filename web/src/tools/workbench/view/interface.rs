@@ -69,7 +69,8 @@ const SECTIONS: [(&str, Rows); 4] = [
     (
         "Keys of the editor; on a Mac, Cmd for Ctrl",
         &[
-            ("Ctrl+Enter, Ctrl+S", "Runs the checks; saves the file."),
+            ("Ctrl+Enter, Ctrl+S", "Runs the checks; saves all files."),
+            ("Ctrl+Z, Ctrl+Shift+Z", "Undoes an edit of this file; redoes it."),
             ("Ctrl+F", "Finds text."),
             ("Ctrl+/", "Turns the selected lines into comments, or back."),
             ("Enter or Tab, after node.", "Takes the selected completion."),

@@ -28,7 +28,6 @@ pub(super) struct Split {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Edge {
     Right,
-    Bottom,
     Top,
 }
 
@@ -37,23 +36,15 @@ pub(super) const WORKBENCH: Split = Split {
     label: "Width of the workbench",
     edge: Edge::Right,
     min: 26.0,
-    default: 44.0,
+    default: 48.0,
     max: 70.0,
 };
-pub(super) const TEXT: Split = Split {
-    name: "text",
-    label: "Height of the text above the code",
-    edge: Edge::Bottom,
-    min: 10.0,
-    default: 26.0,
-    max: 64.0,
-};
-pub(super) const RESULTS: Split = Split {
-    name: "results",
-    label: "Height of the results",
+pub(super) const PANELS: Split = Split {
+    name: "panels",
+    label: "Height of the panels below the picture",
     edge: Edge::Top,
     min: 10.0,
-    default: 26.0,
+    default: 36.0,
     max: 64.0,
 };
 
@@ -72,7 +63,6 @@ impl Split {
     fn along(&self, (x, y): (f64, f64)) -> f64 {
         match self.edge {
             Edge::Right => x,
-            Edge::Bottom => y,
             Edge::Top => -y,
         }
     }
@@ -179,6 +169,6 @@ mod tests {
     #[test]
     fn damaged_size_is_the_default() {
         let sizes = ["30.5", "", "NaN", "900", "1px"].map(|text| WORKBENCH.parse(Some(text)));
-        assert_eq!(sizes.map(|it| it.to_string()), ["30.5", "44", "44", "44", "44"]);
+        assert_eq!(sizes.map(|it| it.to_string()), ["30.5", "48", "48", "48", "48"]);
     }
 }

@@ -1,6 +1,5 @@
 //! The task of a step with its hints, and the little markup that an exercise's texts have.
 
-use catalog::exercises::Step;
 use yew::{Callback, Html, Properties, function_component, html, use_effect_with};
 
 use super::button;
@@ -16,13 +15,11 @@ pub(super) struct TaskProps {
     pub(super) place: Place,
     /// How many hints to show.
     pub(super) hints: usize,
-    /// Whether the user has a program from an earlier step, which lacks what the starter adds.
-    pub(super) continues: bool,
     pub(super) intent: Callback<Intent>,
 }
 
 #[function_component]
-pub(super) fn Task(TaskProps { place, hints, continues, intent }: &TaskProps) -> Html {
+pub(super) fn Task(TaskProps { place, hints, intent }: &TaskProps) -> Html {
     use_effect_with((place.clone(), *hints), |(_, hints)| match hints {
         0 => document::scroll_to_top(&[TASK_ID]),
         _ => document::scroll_into_view(TASK_ID, LAST_HINT_ID),
@@ -48,38 +45,12 @@ pub(super) fn Task(TaskProps { place, hints, continues, intent }: &TaskProps) ->
     html! {
         <section class="workbench-text" id={TASK_ID} aria-label="Task" tabindex="0">
             { paragraphs(&step.task) }
-            if let Some(previous) = place.previous().filter(|_| *continues) {
-                { additions(previous, step) }
-            }
             <div aria-live="polite">
                 { for (1..).zip(&step.hints).take(*hints).map(hint) }
             </div>
             { next }
         </section>
     }
-}
-
-/// The parts of the starter that the previous step did not have, to copy into one's own program.
-fn additions(previous: &Step, step: &Step) -> Html {
-    let known = previous.solution.as_ref().unwrap_or(&previous.starter);
-    let mut parts = declarations(&step.starter);
-    parts.retain(|part| !known.contains(part));
-    html! {
-        if !parts.is_empty() {
-            <details class="additions">
-                <summary>{ "What this step’s starter adds or changes" }</summary>
-                <pre translate="no">{ parts.join("\n\n") }</pre>
-            </details>
-        }
-    }
-}
-
-/// Splits code at each blank line that is not within an indented block.
-fn declarations(code: &str) -> Vec<&str> {
-    let is_outside = |at: &usize| !code[*at..].starts_with([' ', '\t', '\n', '}']);
-    let starts = code.match_indices("\n\n").map(|(at, gap)| at + gap.len()).filter(is_outside);
-    let bounds: Vec<usize> = [0].into_iter().chain(starts).chain([code.len()]).collect();
-    bounds.windows(2).map(|pair| code[pair[0]..pair[1]].trim()).collect()
 }
 
 #[derive(Debug, PartialEq)]
@@ -128,15 +99,7 @@ pub(super) fn inline(text: &str) -> Html {
 
 #[cfg(test)]
 mod tests {
-    use super::{Block, blocks, declarations};
-
-    #[test]
-    fn blank_line_within_a_function_does_not_split_it() {
-        assert_eq!(
-            declarations("a;\n\nf() {\n  b;\n\n  c;\n}\n"),
-            ["a;", "f() {\n  b;\n\n  c;\n}"]
-        );
-    }
+    use super::{Block, blocks};
 
     #[test]
     fn splits_paragraphs_and_lists() {
