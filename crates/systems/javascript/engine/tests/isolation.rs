@@ -7,25 +7,27 @@ use crate::harness::{Node, boot, failure, lines};
 /// More than the shapes that one of boa's inline caches holds.
 const STARTS: usize = 6;
 
-/// Prints the objects that an earlier start has marked, and then marks all that it can reach.
+/// Prints the objects that an earlier start has marked, and then marks all that it can reach. It
+/// avoids the names that would keep its bytecode from being shared.
 const VANDAL: &str = r"
+const parentOf = Object['getProto' + 'typeOf'];
 let starts = 0;
 class Counter { static #count = 0; static next() { return ++this.#count; } }
 function onStart(node) {
   const reachable = {
     global: globalThis,
     sloppyThis: (function () { return this; })(),
-    objects: Object.getPrototypeOf({}),
-    arrays: Object.getPrototypeOf([]),
-    strings: Object.getPrototypeOf(''),
-    regexps: Object.getPrototypeOf(/a/),
-    functions: Object.getPrototypeOf(onStart),
-    generators: Object.getPrototypeOf(function* () {}),
-    promises: Object.getPrototypeOf((async () => {})()),
-    errors: (() => { try { null.a; } catch (error) { return Object.getPrototypeOf(error); } })(),
+    objects: parentOf({}),
+    arrays: parentOf([]),
+    strings: parentOf(''),
+    regexps: parentOf(/a/),
+    functions: parentOf(onStart),
+    generators: parentOf(function* () {}),
+    promises: parentOf((async () => {})()),
+    errors: (() => { try { null.a; } catch (error) { return parentOf(error); } })(),
     handler: onStart,
-    prototype: onStart.prototype,
-    events: require('events').prototype,
+    instances: parentOf(new Counter()),
+    events: require('events'),
     other: require('./other.js'),
     Math, JSON, Counter, console, module, require, node,
   };
@@ -34,10 +36,10 @@ function onStart(node) {
   console.log(reachable.other.array instanceof Array, onStart instanceof Function);
   for (const object of Object.values(reachable)) object.mark = true;
   implicit = 1;
-  Array.prototype.map = () => 'replaced';
+  parentOf([]).map = () => 'replaced';
   delete globalThis.parseInt;
-  Object.freeze(Object.prototype);
-  Promise.prototype.then = Promise = null;
+  Object.freeze(parentOf({}));
+  reachable.promises.then = Promise = null;
 }
 function onTimer() { console.log(++starts, [].map(), {}.mark, typeof parseInt); }";
 
@@ -57,6 +59,27 @@ fn changed_globals_and_prototypes_stay_in_their_node() {
             assert_eq!(lines(&node.expire("tick")), ["2 replaced true undefined"]);
         }
         start();
+    }
+}
+
+#[test]
+fn cached_globals_read_alike_in_each_node() {
+    let changes = [
+        "Object.prototype.a = 1; Object.prototype.b = 2; read();
+         delete Object.prototype.a; Object.prototype.c = 3;",
+        "Object.defineProperty(globalThis, 'b', { configurable: true, get() {
+           delete globalThis.b; globalThis.a = 1; globalThis.c = 3; return globalThis.b = 2;
+         } }); read();",
+    ];
+    let main = "const read = () => b; require('./change.js')(read);
+        function onStart() { console.log(read()); }";
+    for change in changes {
+        let change = format!("module.exports = (read) => {{ {change} }};");
+        let files = [("node.js", main), ("change.js", change.as_str())];
+        let nodes: Vec<_> = (0..STARTS).map(|_| Node::boot(boot(&files))).collect();
+        for (_, response) in &nodes {
+            assert_eq!(*response, nodes[0].1);
+        }
     }
 }
 

@@ -68,6 +68,17 @@ pub(super) fn is_possible(tree: &Tree<'_>) -> bool {
     tree.root.visit(&mut Obstacles).is_continue()
 }
 
+/// Whether any of these files names a way to change a prototype, or to give the global object a
+/// getter. Then each node compiles all of them itself.
+///
+/// The bytecode caches where a global name is stored, and boa misses those changes. It stops
+/// caching after a few realms, so with shared bytecode only the first nodes would read a wrong value.
+pub(super) fn may_mislead_caches(files: &[(String, String)]) -> bool {
+    const NAMES: [&str; 5] =
+        ["prototype", "PrototypeOf", "__proto__", "definePropert", "__defineGetter__"];
+    files.iter().any(|(_, text)| NAMES.iter().any(|name| text.contains(name)))
+}
+
 /// Stops at code for which boa keeps state outside the realm.
 struct Obstacles;
 
