@@ -19,6 +19,8 @@ async function timeChecks(cores) {
   const page = await synod.openPage({ prepare: (page) => page.addInitScript(watchWorkers, { cores, seedsDivisor: 4 }) });
   await api(page).open("#exercise=paxos/paxos");
   await page.fill(".code-editor textarea", SOLUTION);
+  // An edit plays its run, which would take a share of the cores.
+  await page.waitForFunction(() => window.synod.state().playing);
   await api(page).pause();
   const startedMs = performance.now();
   await page.getByRole("button", { name: "Run checks" }).dispatchEvent("click");
