@@ -13,8 +13,8 @@ use crate::ui::intent::{Intent, WorkbenchIntent};
 pub(crate) enum Headline {
     /// The state of the code, with a line below it.
     Notice { title: String, detail: &'static str },
-    /// The first wrong step of a failure, in a sentence.
-    Misstep(String),
+    /// A failure or its first wrong step, in a sentence.
+    Failure(String),
     /// The evidence of a violation for which no step is to blame, whatever the script has said last.
     Evidence,
 }
@@ -63,6 +63,9 @@ pub(crate) trait Workbench: WorkbenchView {
 
     /// Shows the code of the active run, which anything on the page may have replaced.
     fn follow(&mut self, workspace: &Workspace);
+
+    /// Brings the run to the front, in a window where another panel can cover it.
+    fn show_run(&mut self);
 
     /// Reads what another tab has stored.
     fn reload_storage(&mut self);

@@ -6,7 +6,8 @@ use crate::tools::workbench::state::State;
 use crate::workspace::{Headline, Workspace};
 
 pub(super) fn headline<S: Store>(state: &State<S>, workspace: &Workspace) -> Option<Headline> {
-    if let Some(error) = &state.error {
+    // A syntax error has its mark in the editor, and most are gone with the next few keys.
+    if let Some(error) = state.error.as_ref().filter(|error| !error.is_syntax()) {
         let title = match error {
             CodeError::At(it) => {
                 format!("Your edited code stops at line {} of {}.", it.line, it.file)
@@ -25,10 +26,14 @@ pub(super) fn headline<S: Store>(state: &State<S>, workspace: &Workspace) -> Opt
         return None;
     }
     let step = pane.position().step;
-    if let Some(misstep) = state.misstep().filter(|_| state.is_explained(step)) {
-        return Some(Headline::Misstep(misstep.mistake.clone()));
+    // At the failure itself, the caption is the sentence of the check, and of a table of grades.
+    if let Some(misstep) = state.misstep_before_failure().filter(|misstep| misstep.step == step) {
+        return Some(Headline::Failure(misstep.mistake.clone()));
     }
     if let Some(violation) = &pane.data.frame.violation {
+        if violation.step == step && state.misstep().is_some() {
+            return Some(Headline::Failure(format!("{}.", violation.evidence)));
+        }
         return (violation.step == step).then_some(Headline::Evidence);
     }
     if state.waits_for_edit && session.at_us() == 0 {
