@@ -73,7 +73,7 @@ fn verdict_lasts_for_its_own_stop() {
     };
     assert_eq!(verdicts(1), [LogVerdict::EarlierTerm(3, 2)]);
     assert_eq!(verdicts(2), []);
-    assert_eq!(verdicts(3), [LogVerdict::Missing]);
+    assert_eq!(verdicts(3), [LogVerdict::Match, LogVerdict::Missing]);
     assert_eq!(verdicts(4), []);
 }
 

@@ -235,7 +235,7 @@ fn retries_after_the_first_are_folded() {
     // The request, its broadcast to four replicas, and what three backups forward.
     assert_eq!(arrows(&figure), 1 + 4 + 3);
     figure.view.filter.heartbeats = Heartbeats::Shown;
-    assert!(1 + 2 * (4 + 3) <= arrows(&figure));
+    assert!(2 * (4 + 3) < arrows(&figure));
 }
 
 #[test]

@@ -229,7 +229,7 @@ mod tests {
     #[test]
     fn merged_solution_has_all_of_the_next_starter() {
         let mut count = 0;
-        for exercise in catalog::exercises::BUILT_IN.iter().map(|built_in| built_in.read()) {
+        for exercise in catalog::exercises::BUILT_IN.iter().map(catalog::exercises::BuiltIn::read) {
             for pair in exercise.steps.windows(2).filter(|pair| pair[1].continues) {
                 let solution = pair[0].solution.as_ref().unwrap();
                 let changes = between(solution, &pair[1].starter, solution);

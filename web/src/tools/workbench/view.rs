@@ -61,6 +61,7 @@ impl<S: Store> WorkbenchView for State<S> {
 fn workbench<S: Store>(state: &State<S>, workspace: &Workspace, intent: &Callback<Intent>) -> Html {
     // A phone scrolls through all panels, and an audience needs the picture as large as it can be.
     let is_tabbed = !media::is_narrow() && (!media::is_large() || workspace.view.is_lecture);
+    let layout = if is_tabbed { panels::Layout::Tabbed } else { panels::Layout::Together };
     let class = classes!(
         "workbench",
         if is_tabbed { "is-tabbed" } else { "is-tiled" },
@@ -112,7 +113,7 @@ fn workbench<S: Store>(state: &State<S>, workspace: &Workspace, intent: &Callbac
                         { error(state, workspace, intent) }
                     </div>
                 </div>
-                { panels::view(state, is_tabbed, workspace, intent) }
+                { panels::view(state, layout, workspace, intent) }
             </section>
             if !is_tabbed { <Splitter split={&splitter::PANELS} /> }
             <Splitter split={&splitter::WORKBENCH} />
@@ -209,17 +210,16 @@ fn remark(class: &'static str, text: &str, action: Html) -> Html {
     html! { <div class={classes!("remark", class)}><p>{ text }</p>{ action }</div> }
 }
 
-/// Says whose code this is, and where it is not kept.
-fn remarks<S: Store>(state: &State<S>, workspace: &Workspace, intent: &Callback<Intent>) -> Html {
+/// Says whose code this is, unless it is the latest draft.
+fn origin<S: Store>(state: &State<S>, workspace: &Workspace, intent: &Callback<Intent>) -> Html {
     let back = |label, code| button("back-to-draft", label, WorkbenchIntent::Show(code), intent);
-    let save = || button("save-unsaved", "Save the code", WorkbenchIntent::SaveFiles, intent);
     let is_draft = state.shows(Code::Draft);
     let is_from_slide = slide_checks::is_key(&state.program.step);
     let own = match (&state.draft.files, &state.earlier) {
         (Some(_), _) => Some(Code::Draft),
         (None, earlier) => earlier.as_ref().map(|_| Code::PreviousStep),
     };
-    let origin = match (state.draft_event, own) {
+    match (state.draft_event, own) {
         (Some(DraftEvent::Replaced), _) => {
             remark("", "Your earlier draft is kept under Code.", html! {})
         }
@@ -257,10 +257,15 @@ fn remarks<S: Store>(state: &State<S>, workspace: &Workspace, intent: &Callback<
         (None, Some(own)) => {
             remark("", "This is not your latest draft.", back("Back to my code", own))
         }
-    };
+    }
+}
+
+/// Says whose code this is, and where it is not kept.
+fn remarks<S: Store>(state: &State<S>, workspace: &Workspace, intent: &Callback<Intent>) -> Html {
+    let save = || button("save-unsaved", "Save the code", WorkbenchIntent::SaveFiles, intent);
     html! {
         <>
-            { origin }
+            { origin(state, workspace, intent) }
             if state.lacks_exercise() {
                 { remark(
                     "",

@@ -205,6 +205,7 @@ fn workers_leave_out_skipped_check() {
 
 /// Shares the runs as the page does, with results that arrive out of order. Returns the lead's
 /// reports, and the number of runs that were assigned.
+#[expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 fn in_workers(request: &CheckRequest, count: usize) -> (Vec<Report>, usize) {
     let mut workers: Vec<CheckJob> =
         (0..count).map(|_| CheckJob::new(&request.to_json()).unwrap()).collect();

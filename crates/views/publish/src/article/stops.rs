@@ -39,8 +39,7 @@ pub(super) fn figure(stops: &[Stop], slide_id: &str, live: Option<&LiveLink<'_>>
     html! {
         (Figure { slide_id, stops }.write(live))
         @for (index, stop) in stops.iter().enumerate() {
-            // The figure shows the text of its first stop already.
-            @if is_question(stop) { (question(stop, index != 0)) }
+            @if is_question(stop) { (question(stop, index)) }
         }
         @if let [_, .., last] = stops { (ending(last)) }
     }
@@ -181,12 +180,13 @@ fn verdict(solution: &Solution) -> Markup {
 }
 
 /// The question at a stop, with its answer folded.
-fn question(stop: &Stop, repeats_text: bool) -> Markup {
+fn question(stop: &Stop, index: usize) -> Markup {
     let action = &stop.stop.action;
     let solution = &action.solution;
     html! {
         div.answer {
-            @if repeats_text {
+            // The figure shows the text of its first stop already.
+            @if index != 0 {
                 p.stop-label { "Question at stop " (stop.number) }
                 p dir=[dir(&action.question)] { (action.question) }
             }

@@ -19,6 +19,8 @@ use crate::shapes::{DOT_RADIUS, FAINT_RADIUS};
 const PILLS_MAX: usize = 16;
 /// The area of the stage for each pill beyond which the pills would crowd it.
 const AREA_PER_PILL: f64 = 50_000.0;
+/// A picture is zoomed further only if it has space to spare, so that costs it no pills.
+const CROWDING_ZOOM_MAX: f64 = 1.2;
 /// This many pills never count as crowded.
 const PILLS_FEW: usize = 3;
 /// How far a dot may lag behind its true position, so that it does not cover the one before it.
@@ -344,7 +346,9 @@ impl Traffic {
     /// limited, and no two have the same tag.
     fn add(&mut self, scene: &Scene, layout: &Layout) {
         let stage = layout.stage();
-        let has_room = |count: &usize| to_f64(*count) * AREA_PER_PILL <= stage.width * stage.height;
+        let zoom = layout.zoom.min(CROWDING_ZOOM_MAX);
+        let area = layout.width * layout.height / (zoom * zoom);
+        let has_room = |count: &usize| to_f64(*count) * AREA_PER_PILL <= area;
         let limit = (PILLS_FEW..=PILLS_MAX).rfind(has_room).unwrap_or(PILLS_FEW);
         let broadcasts = self.broadcasts(scene);
         let (is_crowded, mut failures) = (limit < broadcasts.len(), 0);

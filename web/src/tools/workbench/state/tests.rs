@@ -196,9 +196,9 @@ fn save_downloads_every_file() {
     tab.send(AddFile("lib/util".to_owned()));
     tab.type_code("// util");
     tab.send(WorkbenchIntent::SaveFiles);
-    let downloads = tab.fx.queue.iter().filter_map(|effect| match effect {
-        Effect::Download { name, text, .. } => Some((name.as_str(), text.as_str())),
-        _ => None,
+    let downloads = tab.fx.queue.iter().filter_map(|effect| {
+        let Effect::Download { name, text, .. } = effect else { return None };
+        Some((name.as_str(), text.as_str()))
     });
     assert_eq!(downloads.collect::<Vec<_>>(), [("node.js", "// starter"), ("util.js", "// util")]);
 }

@@ -13,13 +13,22 @@ use crate::tools::workbench::state::State;
 use crate::ui::intent::{Intent, Panel, WorkbenchIntent};
 use crate::workspace::Workspace;
 
-/// With `is_tabbed`, only one panel is visible. Otherwise the run and the checks always are.
+/// How the panels share their side of the window.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Layout {
+    /// Only one panel is visible.
+    Tabbed,
+    /// The run and the checks are always visible.
+    Together,
+}
+
 pub(super) fn view<S: Store>(
     state: &State<S>,
-    is_tabbed: bool,
+    layout: Layout,
     workspace: &Workspace,
     intent: &Callback<Intent>,
 ) -> Html {
+    let is_tabbed = layout == Layout::Tabbed;
     let selected = if is_tabbed { state.panel } else { state.text_panel };
     let tab = |panel: Panel, id: &'static str, label: String| {
         html! {

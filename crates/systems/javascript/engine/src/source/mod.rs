@@ -202,15 +202,14 @@ fn prepare(name: &str, text: &str) -> Outcome {
     hoisting::insert(&tree, &mut edits)?;
     workarounds::insert(&tree, &mut edits)?;
 
-    let is_shared = tree.root.format() == Format::CommonJs && shared::is_possible(&tree);
-    let (header, footer) = frame(&tree, is_shared);
+    let (header, footer) = frame(&tree);
     let start = header.len();
     let edited = edits.apply(&tree.tokens, header);
     Flow::Continue(Rc::new(Prepared {
         name: name.to_owned(),
         format: tree.root.format(),
         code: format!("{}\n;{footer}", edited.text),
-        is_shared,
+        is_shared: shared::is_possible(&tree),
         factory: OnceCell::new(),
         sites: sites::locate(sites, &edited, start),
         records_stores: stores.are_recorded,
@@ -220,11 +219,11 @@ fn prepare(name: &str, text: &str) -> Outcome {
 }
 
 /// The code before and after the file.
-fn frame(tree: &Tree<'_>, is_shared: bool) -> (String, String) {
+fn frame(tree: &Tree<'_>) -> (String, String) {
     let handlers =
         HANDLERS.map(|it| format!("{it}:typeof {it}=='undefined'?void 0:{it}")).join(",");
     match tree.root.format() {
-        Format::CommonJs if is_shared => (
+        Format::CommonJs if shared::is_possible(tree) => (
             format!("({MARK}=>{{{}return function({PARAMETERS}){{", shared::ENTER),
             format!("return{{{handlers}}}}}}})"),
         ),

@@ -20,6 +20,7 @@ use boa_engine::object::shape::RootShape;
 use boa_engine::realm::Realm;
 use boa_engine::{Context, JsObject, JsResult, JsValue};
 
+use super::Format;
 use super::tree::Tree;
 
 /// The first statement of a factory.
@@ -65,7 +66,7 @@ pub(crate) fn move_factory(context: &mut Context) -> bool {
 
 /// Whether nodes can share the bytecode of this file. Otherwise each compiles its own.
 pub(super) fn is_possible(tree: &Tree<'_>) -> bool {
-    tree.root.visit(&mut Obstacles).is_continue()
+    tree.root.format() == Format::CommonJs && tree.root.visit(&mut Obstacles).is_continue()
 }
 
 /// Whether any of these files names a way to change a prototype, or to give the global object a
