@@ -6,7 +6,7 @@
 use scene::geometry::{Point, Rect};
 use scene::{Prominence, Scene};
 
-use super::{Body, Label, Layout, Placement, Route, Traffic};
+use super::{Label, Layout, Placement, Route, Traffic};
 
 /// The factors that are tried. With the first, a label is a little larger than a caption.
 const FACTORS: [f64; 6] = [1.75, 1.6, 1.45, 1.3, 1.2, 1.1];
@@ -30,11 +30,13 @@ pub(super) fn subjects(scene: &Scene, layout: &mut Layout) {
     let messages = message_areas(scene, layout);
     for index in subjects {
         let node = &layout.placements[index];
-        let own = [node.label.bounds, node.frame];
+        let own = [node.label.bounds, node.frame, node.bounds()];
         let others = layout.obstacles().filter(|area| !own.contains(area));
         let mut obstacles: Vec<Rect> = others.chain(messages.iter().copied()).collect();
-        if let Body::Node { .. } = node.body {
-            obstacles.push(node.bounds().inflated(-CLEARANCE));
+        // A label keeps off its own body, unless it begins inside those bounds, as in a tree or a box.
+        let body = node.bounds().inflated(-CLEARANCE);
+        if !node.label.bounds.inflated(CLEARANCE).overlaps(&body) {
+            obstacles.push(body);
         }
         // The label of a box stays in it.
         let room = if node.is_framed { node.frame } else { layout.stage() };
