@@ -7,6 +7,7 @@ use protocol::{NodeId, NodeSet};
 
 use crate::client::ClientNote;
 use crate::json::Json;
+use crate::log::Log;
 use crate::message::Message;
 use crate::report::Report;
 use crate::service::ServiceNote;
@@ -147,11 +148,12 @@ impl ServerNote {
         match &**key {
             "role" | "term" if after.understands(key) => None,
             "log" if after.understands(key) || before.understands(key) => {
-                let length = |report: &Report| report.log().map_or(0, |log| log.len() as u64);
-                let kept = if let Edit::Splice(keep, _) = edit { u64::from(*keep) } else { 0 };
-                let kept = kept.min(length(before));
-                let (removed, added) = (length(before) - kept, length(after) - kept);
-                let last = after.log().and_then(|log| log.last()).filter(|_| 0 < added).cloned();
+                let [old, new] = [before, after].map(|report| Log::of(report).unwrap_or_default());
+                let items = if let Edit::Splice(keep, _) = edit { u64::from(*keep) } else { 0 };
+                let kept = new.entries_among(items).min(old.len());
+                let [kept, removed, added] =
+                    [kept, old.len() - kept, new.len() - kept].map(|count| count as u64);
+                let last = new.last().filter(|_| 0 < added).cloned();
                 (0 < removed + added).then_some(Self::Log { kept, removed, added, last })
             }
             "commitIndex" if let Some(to) = after.commit_index() => {

@@ -12,6 +12,7 @@ use crate::history::{self, Cause, History, Start};
 use crate::hold::{Hold, SCRIPTED};
 use crate::json::Json;
 use crate::limits::{self, Allowance};
+use crate::log::Log;
 use crate::maelstrom::{INIT_TIME, init_ok};
 use crate::message::{Message, Verdict};
 use crate::node::Node;
@@ -404,7 +405,8 @@ fn unnamed(service: ServiceKind, request: &Message) -> Rc<Failure> {
 
 fn entries_after(report: &Report, kept: u64) -> Vec<Json> {
     let indexes = usize::try_from(kept).unwrap_or(usize::MAX)..;
-    indexes.map_while(|index| report.log()?.get(index).cloned()).take(DISCARDED_MAX).collect()
+    let log = Log::of(report).unwrap_or_default();
+    indexes.map_while(|index| log.get(index).cloned()).take(DISCARDED_MAX).collect()
 }
 
 fn check_size(history: &History, turn: &Turn) -> Result<(), Rc<Failure>> {

@@ -10,7 +10,6 @@ mod conditions;
 mod facts;
 mod failure;
 mod invariants;
-mod log;
 mod maelstrom;
 mod messages;
 mod milestones;
@@ -36,12 +35,12 @@ pub use invariants::{
     COMPLETE_REPORT, Progress, ProgressWatch, ReportedKeys, invariant_names, recovery_us,
     required_keys,
 };
+pub use javascript::Log;
 pub use javascript::problem::files as problem_files;
 pub use javascript::{
     Json, Location, Message, Node, Note, Report, ServerNote, Verdict, Workload, essence,
     install_engine, printable,
 };
-pub use log::Log;
 pub use maelstrom::{has_maelstrom_rules, has_services, initialising_until_us, with_program};
 pub use nodes::{
     answered_requests, follows_a_leader, has_decided, is_busy, open_requests, uses_maelstrom,

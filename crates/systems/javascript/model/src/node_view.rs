@@ -1,6 +1,6 @@
 //! How a server looks on the stage.
 
-use javascript::{Json, Report, Server, Shown, Value, printable};
+use javascript::{Json, Log, Report, Server, Shown, Value, printable};
 use protocol::{NodeId, majority};
 use scene::{StateLine, Tally, Tone, VoteMark};
 use sim::World;
@@ -173,7 +173,7 @@ fn stopped(world: &World<Cluster>, observed: &Observed, node: NodeId) -> NodeVie
     let text = match disk(world, node).filter(|disk| !disk.is_empty()) {
         None => Some("nothing on disk".to_owned()),
         Some(disk) if disk.words().next().is_some() => None,
-        Some(disk) => disk.list("log").map(|log| {
+        Some(disk) => disk.list("log").map(Log::new).map(|log| {
             format!("{} {} on disk", log.len(), if log.len() == 1 { "entry" } else { "entries" })
         }),
     };

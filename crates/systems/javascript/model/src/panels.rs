@@ -1,6 +1,6 @@
 //! The tables beside the stage: the reported logs, and the other reported values.
 
-use javascript::{Json, Report, Server, Value, printable};
+use javascript::{Json, Log, Report, Server, Value, printable};
 use protocol::NodeId;
 use scene::{
     FollowerProgress, GridCell, GridColumn, GridPanel, GridRow, LogCell, LogPanel, LogRow, Subject,
@@ -9,7 +9,6 @@ use scene::{
 use sim::World;
 use system_api::Cluster;
 
-use crate::log::Log;
 use crate::node_view::{brief, is_beside_node};
 use crate::nodes::{core_config, disk, report, reports, server};
 

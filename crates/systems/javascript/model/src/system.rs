@@ -1,7 +1,7 @@
 //! A user's node as a system that the engine can run.
 
 use javascript::{
-    ClientTimer, Message, NamedTimer, Node, Note, Server, ServerNote, Timer, Values, Workload,
+    ClientTimer, Log, Message, NamedTimer, Node, Note, Server, ServerNote, Timer, Values, Workload,
     limits,
 };
 use protocol::NodeId;
@@ -15,7 +15,6 @@ use system_api::{
 use verify::linearizability::HistoryEvent;
 use view_model::RequestEvent;
 
-use crate::log::Log;
 use crate::nodes::{self, core_config};
 use crate::observations::Observations;
 use crate::{clients, conditions, invariants, maelstrom, messages, notes, panels, settings};
@@ -190,8 +189,6 @@ impl ReplicatedLog for UserNode {
 
     fn discarded(&self, world: &World<Cluster>, node: NodeId) -> Vec<LogCell> {
         let entries = nodes::server(world, node).into_iter().flat_map(Server::discarded);
-        let log = nodes::report(world, node).and_then(Log::of).unwrap_or_default();
-        let cell = |(items, entry)| panels::log_cell(log.entries_among(items) as u64, entry, 0);
-        entries.map(cell).collect()
+        entries.map(|(index, entry)| panels::log_cell(index, entry, 0)).collect()
     }
 }

@@ -160,6 +160,17 @@ fn dummy_entry_has_no_column() {
 }
 
 #[test]
+fn event_log_does_not_count_a_dummy_entry() {
+    let code = "const log = [{ term: 0 }];
+        const report = () => ({ log });
+        function onStart(node) { node.setTimer('append', 1); }
+        function onTimer() { log.push({ term: 1, value: 'a' }); }";
+    let lines = played(&bare(code, &[]), 5).event_log(100).lines;
+    let appends = |number| lines.iter().any(|line| line.text.contains(&format!("entry {number}")));
+    assert!(appends(1) && !appends(2), "{lines:?}");
+}
+
+#[test]
 #[ignore = "slow: plays runs in JavaScript"]
 fn every_offered_fault_can_be_played() {
     let raft = run(RAFT, Workload::LinKv, &[("requests", "2")]);

@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use javascript::{Completion, ErrorCode, Json, Operation, Outcome};
+use javascript::{Completion, ErrorCode, Json, Log, Operation, Outcome};
 use protocol::NodeId;
 use rpds::{RedBlackTreeMap, Vector};
 use sim::{Reference, Sentence, World, sentence};
@@ -16,7 +16,6 @@ use super::calls::{OpenCalls, Record};
 use super::logs::term_of;
 use super::monitor;
 use crate::clients::{completion, error_text, history_value, invocation, quote};
-use crate::log::Log;
 use crate::nodes::report;
 
 pub(super) fn linearizability() -> Invariant {

@@ -4,14 +4,13 @@
 //! They compare whole logs, so they end when a server replaces entries by a snapshot. From then on,
 //! only what the clients see judges the run.
 
-use javascript::{Json, ServerNote};
+use javascript::{Json, Log, ServerNote};
 use protocol::{NodeId, NodeSet, SortedMap, majority};
 use rpds::{RedBlackTreeMap, Vector};
 use sim::{Event, Reference, Sentence, World, sentence};
 use system_api::{Cluster, Events, Invariant, InvariantBuilder, invariant};
 
 use crate::clients::config_of;
-use crate::log::Log;
 use crate::nodes::{report, server_notes};
 
 const FIGURE_3: &str = "Raft figure 3";
@@ -50,8 +49,7 @@ fn takes_snapshot(world: &World<Cluster>, events: &Events) -> bool {
         let Some(report) = report(world, server) else { return false };
         let is_declared = Some(0) < report.json("snapshotIndex").and_then(Json::as_u64);
         let is_own_accord = report.is_leader() || world.arrived().is_none();
-        let kept = Log::of(report).unwrap_or_default().entries_among(*kept) as u64;
-        is_declared || is_own_accord && added < removed && Some(kept) < report.commit_index()
+        is_declared || is_own_accord && added < removed && Some(*kept) < report.commit_index()
     })
 }
 
@@ -107,10 +105,11 @@ fn has(log: &Log, position: usize, entry: &Json) -> bool {
     log.get(position).is_some_and(|own| own.is_same(entry))
 }
 
-/// The server that changed its log in this step, and how many items of the array it kept.
-fn changed_from(events: &Events) -> Option<(NodeId, u64)> {
+/// The server that changed its log in this step, and how many entries it kept.
+fn changed_from(events: &Events) -> Option<(NodeId, usize)> {
     server_notes(events).find_map(|(server, note)| {
-        if let ServerNote::Log { kept, .. } = note { Some((server, *kept)) } else { None }
+        let ServerNote::Log { kept, .. } = note else { return None };
+        Some((server, usize::try_from(*kept).ok()?))
     })
 }
 
@@ -141,7 +140,7 @@ impl Logs {
             let new = |at: usize| Committed { entry: log[at].clone(), server, term, last_term };
             self.committed.extend((known..end).map(new));
         }
-        let kept = changed_from(events).map_or(log.len(), |(_, kept)| log.entries_among(kept));
+        let kept = changed_from(events).map_or(log.len(), |(_, kept)| kept);
         let (kept, from) = if is_start { (0, 0) } else { (kept, committed_from.unwrap_or(commit)) };
         let is_elected = has_new_role && report.is_leader();
         Some(Change {
@@ -187,7 +186,7 @@ fn log_matching(
 ) -> Option<Sentence> {
     let (server, kept) = changed_from(events)?;
     let log = Log::of(report(world, server)?)?;
-    for at in log.entries_among(kept)..log.len() {
+    for at in kept..log.len() {
         let Some(term) = term_of(&log[at]) else { continue };
         let previous = at.checked_sub(1).and_then(|at| term_of(&log[at]));
         let Some((other, entry, other_previous)) = entries.get(&(at, term)) else {

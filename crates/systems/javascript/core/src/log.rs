@@ -2,8 +2,9 @@
 
 use std::ops::Index;
 
-use javascript::{Json, Report};
 use rpds::Vector;
+
+use crate::{Json, Report};
 
 /// Words by which a field says that its entry is no command.
 const DUMMY_WORDS: [&str; 6] = ["noop", "no-op", "dummy", "sentinel", "placeholder", "init"];
@@ -22,7 +23,8 @@ impl Log {
         report.log().map(Self::new)
     }
 
-    pub(crate) fn new(items: &Vector<Json>) -> Self {
+    /// The log that this array holds.
+    pub fn new(items: &Vector<Json>) -> Self {
         Self { items: items.clone(), offset: usize::from(items.first().is_some_and(is_dummy)) }
     }
 
@@ -41,7 +43,8 @@ impl Log {
         self.items.get(position.checked_add(self.offset)?)
     }
 
-    pub(crate) fn last(&self) -> Option<&Json> {
+    /// The last entry.
+    pub fn last(&self) -> Option<&Json> {
         self.get(self.len().checked_sub(1)?)
     }
 
