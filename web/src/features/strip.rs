@@ -8,7 +8,7 @@ mod tests;
 mod view;
 
 use playback::Seek;
-use run_format::SavedRun;
+use run_format::{Arrangement, SavedRun};
 use strip::Strip;
 use view_model::Interval;
 
@@ -60,7 +60,14 @@ impl Strips {
                 replace(shown, next);
             }
         };
-        let main = source.main();
+        // A slide's figure has a time axis of its own, and the strip would add a second one. Only
+        // the outcome of a fault is worth that.
+        let is_figure = view.is_simple()
+            && deck.is_some()
+            && view.arrangement(&session.runs.active) == Arrangement::Sequence;
+        let has_outcome =
+            panes.iter().any(|pane| pane.run.simulation.consequences().outcome().is_some());
+        let main = source.main().filter(|_| !is_figure || has_outcome);
         update(
             &mut self.main,
             if view.is_simple() {

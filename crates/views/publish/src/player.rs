@@ -212,8 +212,10 @@ impl SlidePlayer {
     pub fn pictures(&mut self, room: Room) -> Vec<Picture> {
         let arrangement = self.arrangement();
         let Self { runs, strip, walk: Walk { first, second, .. }, .. } = self;
+        // A figure has a time axis of its own.
+        let strip = strip.as_ref().filter(|_| arrangement != Arrangement::Sequence);
         let draw = |simulation: &mut Simulation, run: &SavedRun, room: Room| {
-            let strip = outcome_strip(simulation).or_else(|| strip.as_ref()?.read(simulation));
+            let strip = outcome_strip(simulation).or_else(|| strip?.read(simulation));
             let shown =
                 ViewChoice { arrangement, main_view: runs.view, has_strip: strip.is_some() };
             let mut images = images(simulation, run, shown, room);

@@ -74,11 +74,11 @@ pub struct Theme {
 
 const TERMS: [&str; Tone::COLOURS] = [
     "#56B4E9", "#E69F00", "#009E73", "#CC79A7", "#F0E442", "#D55E00", "#A78BFA", "#A6D854",
-    "#C9A27E", "#FF9EB5", "#5FD0C5", "#9FB1C9",
+    "#C9A27E", "#FF9EB5", "#5FD0C5", "#E59BF0",
 ];
 const PALE_TERMS: [&str; Tone::COLOURS] = [
     "#d7ebf3", "#f6e6c0", "#c4e6d9", "#f1dee5", "#f9f5ce", "#f3d8c0", "#e9e2f7", "#e8f3d2",
-    "#f0e7dc", "#fce6e8", "#d9f1eb", "#e7eaec",
+    "#f0e7dc", "#fce6e8", "#d9f1eb", "#f6e5f5",
 ];
 const PLAIN_HALO: &str = "#f0b429";
 
@@ -123,7 +123,7 @@ impl Theme {
         terms: TERMS,
         pale_terms: [
             "#1f3647", "#3f3214", "#0c322d", "#392938", "#414122", "#3b2414", "#312d4a", "#313e26",
-            "#39322f", "#45323b", "#213d3f", "#2f3640",
+            "#39322f", "#45323b", "#213d3f", "#3f3148",
         ],
         plain_halo: PLAIN_HALO,
         washes: ["#1f2a38", "#14302a", "#33261a"],

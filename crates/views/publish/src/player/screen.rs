@@ -175,7 +175,8 @@ impl SlidePlayer {
             Some(end_us) => slide.start_us..end_us,
             None => strip::growing_axis(slide.start_us, lanes.end_us),
         };
-        let is_off = slide.strip == Some(StripLane::None);
+        let is_off =
+            slide.strip == Some(StripLane::None) || self.arrangement() == Arrangement::Sequence;
         let outcome = first.consequences().outcome().filter(|it| it.lanes.end_us <= lanes.end_us);
         let mut strip = match (&self.walk.second, outcome) {
             (Some(second), _) if !is_off => {
