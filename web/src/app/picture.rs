@@ -186,7 +186,8 @@ fn logs_with_room(pane: &Pane, intent: &Callback<Intent>) -> Html {
         />
     };
     if let Some(fit) = fit {
-        return html! { <div class="table-alone" data-zoom={fit.percent.to_string()}>{ logs }</div> };
+        let zoom = fit.percent.to_string();
+        return html! { <div class="table-alone" data-zoom={zoom}>{ logs }</div> };
     }
     html! {
         <>

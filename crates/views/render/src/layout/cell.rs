@@ -105,6 +105,11 @@ pub(super) fn zoom_max(stage: Point) -> f64 {
     (0.6 + 0.7 * (stage.x * stage.y / 400_000.0).sqrt()).max(1.0)
 }
 
+/// The zoom from which text is large enough, so that a ring gives up nothing for more.
+pub(super) fn zoom_ample(stage: Point) -> f64 {
+    (0.6 + 0.5 * (stage.x * stage.y / 400_000.0).sqrt()).max(1.0)
+}
+
 /// The largest radius of a node that fits into a square, with its timer.
 pub(super) fn radius_within(side: f64) -> f64 {
     let mut radius = RADIUS_MAX;

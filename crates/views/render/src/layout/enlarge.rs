@@ -144,6 +144,7 @@ mod tests {
     fn only_the_label_of_a_subject_grows() {
         let mut scene = scene(3, 1);
         scene.actors[3].state = vec![StateLine::plain("read x: A")];
+        scene.actors[3].tally = None;
         let before = arrange(&scene, 948.0, 430.0);
         scene.spotlight.subjects.push(Subject::Actor(3));
         let after = arrange(&scene, 948.0, 430.0);

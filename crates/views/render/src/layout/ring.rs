@@ -28,9 +28,6 @@ const ZOOM_STEP: f64 = 0.98;
 /// Below this zoom, the smallest text has less than 11 pixels.
 const ZOOM_LEGIBLE: f64 = 0.92;
 
-/// From this zoom on, larger text is seldom worth a line of a label.
-const ZOOM_AMPLE: f64 = 1.15;
-
 /// A level of detail: the sizes of a node and of its label.
 struct Detail {
     label: Point,
@@ -126,29 +123,45 @@ pub(super) fn arrange_sides(
 
 /// The best layout of these parts, in this order.
 fn search(scene: &Scene, parts: &[Part], stage: Point, homes: Option<&Homes>) -> Candidate {
-    let zoom_max = cell::zoom_max(stage);
     let sides = parts.iter().filter(|part| part.side.is_some()).count();
-    let mut best: Option<Candidate> = None;
-    for detail in TERSE_DETAILS.iter().filter(|_| scene.is_terse).chain(&DETAILS) {
+    let score_of = |best: &Option<Candidate>| best.as_ref().map_or(-1.0, |best| best.score);
+    // Replaces the best candidate by any better one at this level of detail.
+    let improve = |best: &mut Option<Candidate>, detail: &Detail, zoom_max: f64| {
         let detail = &detail.with_names(scene);
-        let best_score = |best: &Option<Candidate>| best.as_ref().map_or(-1.0, |it| it.score);
-        if detail.score * legibility(zoom_max) <= best_score(&best) {
-            break;
-        }
         let group = |(index, part)| {
             let far_edge = homes.and_then(|homes| far_edge(scene, part, homes, stage));
             NodeGroup::new(scene, part, index, far_edge, detail)
         };
         let groups: Vec<NodeGroup<'_>> = parts.iter().enumerate().map(group).collect();
         for tiling in Tiling::all(sides.max(1)) {
-            for zoom in zooms(&groups, tiling, stage) {
+            for zoom in zooms(&groups, tiling, stage, zoom_max) {
                 let limit = detail.score * legibility(zoom);
-                if best_score(&best) < limit {
-                    let next = Candidate::new(&groups, tiling, stage, zoom, limit);
-                    best = next.filter(|next| best_score(&best) < next.score).or(best);
+                if score_of(best) < limit
+                    && let Some(next) = Candidate::new(&groups, tiling, stage, zoom, limit)
+                    && score_of(best) < next.score
+                {
+                    *best = Some(next);
                 }
             }
         }
+    };
+
+    let zoom_ample = cell::zoom_ample(stage);
+    let mut best = None;
+    let mut best_detail = &DETAILS[0];
+    for detail in TERSE_DETAILS.iter().filter(|_| scene.is_terse).chain(&DETAILS) {
+        let score = score_of(&best);
+        if detail.score * legibility(zoom_ample) <= score {
+            break;
+        }
+        improve(&mut best, detail, zoom_ample);
+        if score < score_of(&best) {
+            best_detail = detail;
+        }
+    }
+    // Space that is still free goes to larger text, which is not worth any detail of a label.
+    if zoom_ample < cell::zoom_max(stage) {
+        improve(&mut best, best_detail, cell::zoom_max(stage));
     }
     best.expect("every figure fits at some zoom")
 }
@@ -171,14 +184,13 @@ pub(super) fn legibility(zoom: f64) -> f64 {
     match zoom {
         ..ZOOM_LEGIBLE => 0.25 * zoom * zoom * zoom,
         ..1.0 => 0.8 * zoom * zoom * zoom,
-        ..ZOOM_AMPLE => 0.4 + 0.6 * zoom,
-        _ => 0.4 + 0.6 * ZOOM_AMPLE + 0.3 * (zoom - ZOOM_AMPLE),
+        _ => 0.4 + 0.6 * zoom,
     }
 }
 
 /// The largest zoom that fits, and smaller ones down to 1, which leave more space for the links.
-fn zooms(groups: &[NodeGroup<'_>], tiling: Tiling, stage: Point) -> Vec<f64> {
-    let mut zoom = cell::zoom_max(stage);
+fn zooms(groups: &[NodeGroup<'_>], tiling: Tiling, stage: Point, zoom_max: f64) -> Vec<f64> {
+    let mut zoom = zoom_max;
     while areas(groups, tiling, stage, zoom).is_none() {
         zoom = if 1.0 < zoom { (zoom * ZOOM_STEP).max(1.0) } else { zoom * ZOOM_STEP };
     }

@@ -218,7 +218,7 @@ fn checker_rejects_malformed_xml() {
 fn term_colours_cycle() {
     let fill = |term| Theme::LIGHT.fill(Tone::Term(term));
     for (term, colour) in
-        [(0, "#ffffff"), (1, "#56B4E9"), (6, "#D55E00"), (7, "#56B4E9"), (u64::MAX, "#009E73")]
+        [(0, "#ffffff"), (1, "#56B4E9"), (7, "#A78BFA"), (13, "#56B4E9"), (u64::MAX, "#009E73")]
     {
         assert_eq!(fill(term), colour, "{term}");
     }
