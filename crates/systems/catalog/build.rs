@@ -14,31 +14,36 @@ fn main() -> io::Result<()> {
         println!("cargo::rerun-if-changed={folder}");
     }
     let out = PathBuf::from(env::var_os("OUT_DIR").expect("cargo sets it"));
-    fs::write(out.join("decks.rs"), deck_list(DECKS)?)?;
-    fs::write(out.join("retired.rs"), deck_list(RETIRED)?)?;
+    let mut plain = String::new();
+    for deck in entries(Path::new(DECKS))? {
+        plain += &deck_entry(&name(&deck.with_extension("")), &deck)?;
+    }
+    fs::write(out.join("decks.rs"), format!("&[{plain}]"))?;
     let (mut decks, mut others) = (String::new(), String::new());
     for lesson in entries(Path::new(LESSONS))?.iter().filter(|path| path.is_dir()) {
         for file in entries(lesson)? {
-            let (list, text) = match name(&file) == "deck.toml" {
-                true => (&mut decks, deck_text(&file)?),
-                false => (&mut others, fs::read_to_string(&file)?),
-            };
-            writeln!(list, "({:?}, {:?}, {text:?}),", name(lesson), name(&file))
-                .expect("a string can grow");
+            if name(&file) == "deck.toml" {
+                decks += &deck_entry(&name(lesson), &file)?;
+            } else {
+                let text = fs::read_to_string(&file)?;
+                writeln!(others, "({:?}, {:?}, {text:?}),", name(lesson), name(&file))
+                    .expect("a string can grow");
+            }
         }
     }
     fs::write(out.join("lesson_decks.rs"), format!("&[{decks}]"))?;
     fs::write(out.join("lesson_code.rs"), format!("&[{others}]"))
 }
 
-/// The name and the text of each deck in a folder, as a Rust expression.
-fn deck_list(folder: &str) -> io::Result<String> {
-    let mut list = String::new();
-    for deck in entries(Path::new(folder))? {
-        writeln!(list, "({:?}, {:?}),", name(&deck.with_extension("")), deck_text(&deck)?)
-            .expect("a string can grow");
+/// A `DeckFiles` with this deck and its retired slides, as an element of a Rust array.
+fn deck_entry(name: &str, path: &Path) -> io::Result<String> {
+    let mut text = deck_text(path)?;
+    let deck_len = text.len();
+    let retired = Path::new(RETIRED).join(format!("{name}.toml"));
+    if retired.exists() {
+        text += &deck_text(&retired)?;
     }
-    Ok(format!("&[{list}]"))
+    Ok(format!("DeckFiles {{ name: {name:?}, text: {text:?}, deck_len: {deck_len:#x} }},\n"))
 }
 
 /// The file of a deck. The built-in decks write their prose between triple quotes, from a new line on.

@@ -44,8 +44,14 @@ impl BuiltIn {
     /// The TOML source. It is empty until the page has loaded its controls, or for a deck with code
     /// the workbench.
     pub fn toml(&self) -> &'static str {
-        let text = if self.has_code { lessons::deck_text(self.name) } else { deck_text(self.name) };
-        text.unwrap_or_default()
+        self.texts().0
+    }
+
+    /// The source of the deck, and that of its retired slides.
+    fn texts(&self) -> (&'static str, &'static str) {
+        let all = if self.has_code { files_with_code() } else { files_without_code() };
+        let own = all.unwrap_or_default().iter().find(|files| files.name == self.name);
+        own.map(|files| files.text.split_at(files.deck_len)).unwrap_or_default()
     }
 
     pub(crate) fn has_loaded(&self) -> bool {
@@ -69,7 +75,7 @@ impl BuiltIn {
     pub fn deck_with(&self, id: Option<&str>) -> Deck {
         let mut deck = self.deck();
         if let Some(id) = id {
-            retired::restore(self.name, id, &mut deck);
+            retired::restore(self, id, &mut deck);
         }
         deck
     }
@@ -77,7 +83,7 @@ impl BuiltIn {
     /// The deck with every slide that a link can name, also those that have left the lesson.
     pub fn deck_with_retired(&self) -> Deck {
         let mut deck = self.deck();
-        retired::restore_all(self.name, &mut deck);
+        retired::restore_all(self, &mut deck);
         deck
     }
 
@@ -86,21 +92,36 @@ impl BuiltIn {
         let mut own = self.deck();
         let ids = own.ids();
         if let Some(extra) = deck.slides.iter().find(|slide| !ids.contains(&slide.id)) {
-            retired::restore(self.name, &extra.id, &mut own);
+            retired::restore(self, &extra.id, &mut own);
         }
         own == *deck
     }
 }
 
-/// The file of a deck without code, if it has loaded.
-fn deck_text(name: &str) -> Option<&'static str> {
-    let files = system_api::in_part!(
+/// The file of a built-in deck and that of its retired slides, as `build.rs` writes them.
+struct DeckFiles {
+    name: &'static str,
+    /// Both in one text. A retired slide resembles a current one, which gzip finds only nearby.
+    text: &'static str,
+    deck_len: usize,
+}
+
+fn files_without_code() -> Option<&'static [DeckFiles]> {
+    system_api::in_part!(
         controls,
-        fn deck_files() -> &'static [(&'static str, &'static str)] {
+        fn deck_files() -> &'static [DeckFiles] {
             include!(concat!(env!("OUT_DIR"), "/decks.rs"))
         }
-    );
-    files?.iter().find(|(deck, _)| *deck == name).map(|(_, text)| *text)
+    )
+}
+
+fn files_with_code() -> Option<&'static [DeckFiles]> {
+    system_api::in_part!(
+        javascript,
+        fn lesson_decks() -> &'static [DeckFiles] {
+            include!(concat!(env!("OUT_DIR"), "/lesson_decks.rs"))
+        }
+    )
 }
 
 const fn without_code(name: &'static str, group: &'static str) -> BuiltIn {

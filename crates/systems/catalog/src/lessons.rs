@@ -21,15 +21,6 @@ pub static LISTING: Listing = Listing::new(
     || code().and(user_node::LISTING.entry()),
 );
 
-fn decks() -> Option<&'static [File]> {
-    system_api::in_part!(
-        javascript,
-        fn lesson_decks() -> &'static [File] {
-            include!(concat!(env!("OUT_DIR"), "/lesson_decks.rs"))
-        }
-    )
-}
-
 fn code() -> Option<&'static [File]> {
     system_api::in_part!(
         lessons,
@@ -39,12 +30,7 @@ fn code() -> Option<&'static [File]> {
     )
 }
 
-/// The deck file of a lesson, if it has loaded.
-pub(crate) fn deck_text(lesson: &str) -> Option<&'static str> {
-    decks()?.iter().find(|(name, ..)| *name == lesson).map(|(.., text)| *text)
-}
-
-/// The text of another file of a lesson, or the reason why there is none.
+/// The text of a lesson's file other than its deck, or the reason why there is none.
 pub fn file(lesson: &str, name: &str) -> Result<String, String> {
     let found = code().unwrap_or_default().iter().find(|it| (it.0, it.1) == (lesson, name));
     found.map(|(.., text)| (*text).to_owned()).ok_or_else(|| "it is not built in".to_owned())

@@ -4,7 +4,8 @@
 
 use std::ops::Range;
 
-use similar::{Algorithm, ChangeTag};
+use similar::ChangeTag;
+use similar::algorithms::{Capture, lcs};
 
 use super::code_editor::top_level_lines;
 
@@ -134,7 +135,10 @@ fn find<'a>(declarations: &'a [Declaration], name: &str) -> Option<&'a Declarati
 fn difference(old: &str, new: &str) -> Vec<(ChangeTag, String)> {
     let old: Vec<&str> = old.lines().collect();
     let new: Vec<&str> = new.lines().collect();
-    let operations = similar::capture_diff_slices(Algorithm::Myers, &old, &new);
+    // A declaration is short, and this algorithm adds the least to the page's download.
+    let mut capture = Capture::new();
+    let Ok(()) = lcs::diff_deadline_raw(&mut capture, &old, 0..old.len(), &new, 0..new.len(), None);
+    let operations = capture.into_ops();
     let lines = operations.iter().flat_map(|operation| operation.iter_changes(&old, &new));
     lines.map(|line| (line.tag(), line.value().to_owned())).collect()
 }

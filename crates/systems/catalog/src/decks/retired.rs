@@ -7,6 +7,7 @@
 
 use run_format::deck::{self, Deck, Slide};
 
+use super::BuiltIn;
 use crate::lessons;
 
 /// A slide that has left its deck.
@@ -16,21 +17,21 @@ struct Retired {
     before: &'static str,
 }
 
-/// Puts the slide with this id back into the built-in deck of this name, if it has left that deck.
-pub(super) fn restore(name: &str, id: &str, deck: &mut Deck) {
+/// Puts the slide with this id back into the deck of a lesson, if it has left that deck.
+pub(super) fn restore(lesson: &BuiltIn, id: &str, deck: &mut Deck) {
     let has_id = |slide: &Slide| slide.id.eq_ignore_ascii_case(id);
     // Most links name a current slide, and need not wait for another file to be parsed.
     if deck.slides.iter().any(has_id) {
         return;
     }
-    if let Some(retired) = read(name).into_iter().find(|retired| has_id(&retired.slide)) {
+    if let Some(retired) = read(lesson).into_iter().find(|retired| has_id(&retired.slide)) {
         insert(retired, deck);
     }
 }
 
-/// Puts back every slide that has left the built-in deck of this name.
-pub(super) fn restore_all(name: &str, deck: &mut Deck) {
-    for retired in read(name) {
+/// Puts back every slide that has left the deck of a lesson.
+pub(super) fn restore_all(lesson: &BuiltIn, deck: &mut Deck) {
+    for retired in read(lesson) {
         insert(retired, deck);
     }
 }
@@ -42,17 +43,12 @@ fn insert(Retired { slide, before }: Retired, deck: &mut Deck) {
     deck.slides.insert(index, slide);
 }
 
-fn read(name: &str) -> Vec<Retired> {
-    let files = system_api::in_part!(
-        controls,
-        fn retired_files() -> &'static [(&'static str, &'static str)] {
-            include!(concat!(env!("OUT_DIR"), "/retired.rs"))
-        }
-    );
-    let files = files.expect("they load with the decks");
-    let Some((_, text)) = files.iter().find(|(deck, _)| *deck == name) else {
+fn read(lesson: &BuiltIn) -> Vec<Retired> {
+    let (_, text) = lesson.texts();
+    if text.is_empty() {
         return Vec::new();
-    };
+    }
+    let name = lesson.name;
     let deck = deck::read_with(text, &|file| lessons::file(name, file));
     let slides = deck.unwrap_or_else(|error| panic!("retired/{name}.toml: {error}")).slides;
     let places = text.lines().filter_map(|line| line.strip_prefix("# before = "));
