@@ -549,6 +549,7 @@ test("the published page reloads without a network, keeps the rest on request, a
   await page.getByRole("link", { name: "For teachers" }).click();
   await eventually.equal(() => page.innerText("h1"), "Teach with Synod");
   await page.goto(`${url}#deck=gossip&slide=rumour&stop=1`);
+  await page.click("#show-code");
   await page.waitForSelector(".listing .is-marked");
   assert.equal(await styleSheet(), `./new-${names[1]}`);
 });

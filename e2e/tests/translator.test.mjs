@@ -55,6 +55,7 @@ test("a rewritten page says the same as an untouched one", async () => {
 
 test("code and the names of nodes are not translated", async () => {
   const page = await synod.openPage({ hash: "deck=gossip&slide=rumour&stop=1", mayHaveRunCode: true });
+  await page.click("#show-code");
   await page.waitForSelector(".listing .source-lines");
   await page.evaluate(installTranslator, "replace");
   await page.evaluate(() => window.translate());
