@@ -32,7 +32,8 @@ pub const RECORDED_DIGESTS_MAX: usize = 8;
 pub const TIME_US_MAX: u64 = 86_400_000_000;
 
 /// An invalid field of a run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{field}: {problem}")]
 pub struct ValidationError {
     /// The field.
     pub field: RunField,
@@ -116,11 +117,13 @@ pub enum RunField {
 }
 
 /// What is wrong with a field.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Problem {
     /// A required value is empty.
+    #[error("must not be empty")]
     Empty,
     /// More characters than allowed.
+    #[error("has {length} characters; enter at most {max}")]
     TooLong {
         /// The actual length.
         length: usize,
@@ -128,6 +131,7 @@ pub enum Problem {
         max: usize,
     },
     /// More entries than allowed.
+    #[error("{count} entries; the maximum is {max}")]
     TooMany {
         /// The actual number.
         count: usize,
@@ -135,38 +139,59 @@ pub enum Problem {
         max: usize,
     },
     /// More code than [`Program::BYTES_MAX`]. The number is its size in bytes.
+    #[error(
+        "has {} KiB of code; the maximum is {} KiB",
+        .0.div_ceil(1_024),
+        Program::BYTES_MAX / 1_024
+    )]
     TooMuchCode(usize),
     /// The name of a file is not a path within the folder of the main file.
+    #[error("must be a path within the program's folder, such as lib/log.js")]
     NotRelativePath,
     /// Characters that are invisible, or that reverse the direction of the text.
+    #[error("contains unprintable characters; remove them")]
     Unprintable,
     /// White space that is not a single space between two words, or any at all in a name.
+    #[error("contains extra spaces; remove them")]
     Spaces,
     /// A setting, a choice or a file appears twice.
+    #[error("appears twice; remove one")]
     Duplicate,
     /// A rate above 1000 per mille.
+    #[error("must be at most 1000 (per 1000 messages)")]
     TooHigh,
     /// Later than [`TIME_US_MAX`].
+    #[error("must be at most 24 hours")]
     TooLate,
     /// Earlier than the previous entry.
+    #[error("is out of order; list the entries chronologically")]
     OutOfOrder,
     /// The referenced intervention does not exist.
+    #[error("refers to an intervention that does not exist")]
     NoIntervention,
     /// An action has both a question and a command.
+    #[error("cannot be combined with `do`; move `do` to the next action")]
     QuestionWithCommand,
     /// An answer or choices belong to no question.
+    #[error("needs a question; add `ask` to this action")]
     NoQuestion,
     /// A hint belongs to no task.
+    #[error("needs a task; start `ask` with \"Task: \"")]
     NoTask,
     /// A task has choices.
+    #[error("a task has none; remove them")]
     TaskWithChoices,
     /// Fewer than [`CHOICES_MIN`] choices.
+    #[error("enter at least {CHOICES_MIN}")]
     TooFewChoices,
     /// None of the choices is the correct one.
+    #[error("add `correct`, with the text of one of them")]
     NoCorrectChoice,
     /// An action both asks a question and reveals an answer.
+    #[error("belongs to a later action, which shows the outcome; move it there")]
     QuestionWithReveal,
     /// An invalid delay.
+    #[error("{0}")]
     Delay(DelayError),
 }
 
@@ -406,12 +431,6 @@ pub(super) fn is_invisible(c: char) -> bool {
         || matches!(c, '\u{fe00}'..='\u{fe0f}' | '\u{e0000}'..='\u{e0fff}')
 }
 
-impl fmt::Display for ValidationError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}: {}", self.field, self.problem)
-    }
-}
-
 /// Fields are displayed by their stored names, so a recorded digest is a `landmark`.
 impl fmt::Display for RunField {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -451,44 +470,6 @@ impl fmt::Display for RunField {
             Self::RecordedDigests => f.write_str("landmarks"),
             Self::RecordedDigest(index) => write!(f, "landmark {}", index + 1),
             Self::SavedPosition => f.write_str("moment"),
-        }
-    }
-}
-
-impl fmt::Display for Problem {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Empty => f.write_str("must not be empty"),
-            Self::TooLong { length, max } => {
-                write!(f, "has {length} characters; enter at most {max}")
-            }
-            Self::TooMany { count, max } => write!(f, "{count} entries; the maximum is {max}"),
-            Self::TooMuchCode(bytes) => {
-                let (size, max) = (bytes.div_ceil(1_024), Program::BYTES_MAX / 1_024);
-                write!(f, "has {size} KiB of code; the maximum is {max} KiB")
-            }
-            Self::NotRelativePath => {
-                f.write_str("must be a path within the program's folder, such as lib/log.js")
-            }
-            Self::Unprintable => f.write_str("contains unprintable characters; remove them"),
-            Self::Spaces => f.write_str("contains extra spaces; remove them"),
-            Self::Duplicate => f.write_str("appears twice; remove one"),
-            Self::TooHigh => f.write_str("must be at most 1000 (per 1000 messages)"),
-            Self::TooLate => f.write_str("must be at most 24 hours"),
-            Self::OutOfOrder => f.write_str("is out of order; list the entries chronologically"),
-            Self::NoIntervention => f.write_str("refers to an intervention that does not exist"),
-            Self::QuestionWithCommand => {
-                f.write_str("cannot be combined with `do`; move `do` to the next action")
-            }
-            Self::NoQuestion => f.write_str("needs a question; add `ask` to this action"),
-            Self::NoTask => f.write_str("needs a task; start `ask` with \"Task: \""),
-            Self::TaskWithChoices => f.write_str("a task has none; remove them"),
-            Self::TooFewChoices => write!(f, "enter at least {CHOICES_MIN}"),
-            Self::NoCorrectChoice => f.write_str("add `correct`, with the text of one of them"),
-            Self::QuestionWithReveal => {
-                f.write_str("belongs to a later action, which shows the outcome; move it there")
-            }
-            Self::Delay(error) => error.fmt(f),
         }
     }
 }

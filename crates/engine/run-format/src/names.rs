@@ -2,7 +2,6 @@
 //!
 //! They change only what is shown. The simulation, its commands and its traces know only ids.
 
-use std::fmt;
 use std::ops::Range;
 
 use crate::check::{NAME_MAX, clean_text, is_invisible};
@@ -31,19 +30,25 @@ pub struct DisplayNames {
 }
 
 /// Why a node cannot have a name.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NameError {
     /// What is to be named has not the form of an id.
+    #[error("A name belongs to the id of a node, as in s1 = \"Frankfurt\"")]
     NotAnId,
     /// The run has [`COUNT_MAX`] names already.
+    #[error("A run can have at most {COUNT_MAX} names")]
     TooMany,
     /// The name of a node has this many characters.
+    #[error("The name of {0} has {1} characters; enter at most {LENGTH_MAX}")]
     TooLong(String, usize),
     /// The name of a node has only digits, punctuation or invisible characters.
+    #[error("The name of {0} could be read as a number or a sign; add a letter")]
     NoLetter(String),
     /// The name of a node is that of a role.
+    #[error("The name of {0} is a role that any node can have; choose another")]
     Role(String),
     /// These two nodes would have the same name.
+    #[error("{0} and {1} have the same name; change one of them")]
     Shared(String, String),
 }
 
@@ -169,29 +174,6 @@ fn words(text: &str) -> Vec<Range<usize>> {
 /// What a reader tells names apart by.
 fn appearance(name: &str) -> String {
     name.to_lowercase().replace(is_invisible, "")
-}
-
-impl fmt::Display for NameError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::NotAnId => {
-                f.write_str("A name belongs to the id of a node, as in s1 = \"Frankfurt\"")
-            }
-            Self::TooMany => write!(f, "A run can have at most {COUNT_MAX} names"),
-            Self::TooLong(id, length) => {
-                write!(f, "The name of {id} has {length} characters; enter at most {LENGTH_MAX}")
-            }
-            Self::NoLetter(id) => {
-                write!(f, "The name of {id} could be read as a number or a sign; add a letter")
-            }
-            Self::Role(id) => {
-                write!(f, "The name of {id} is a role that any node can have; choose another")
-            }
-            Self::Shared(first, second) => {
-                write!(f, "{first} and {second} have the same name; change one of them")
-            }
-        }
-    }
 }
 
 #[cfg(test)]

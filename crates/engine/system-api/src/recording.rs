@@ -41,7 +41,8 @@ pub struct Mismatch {
 }
 
 /// An error in a recording.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("line {line}: {reason}")]
 pub struct RecordingError {
     /// The line, counted from 1.
     pub line: u64,
@@ -53,11 +54,5 @@ impl fmt::Display for Mismatch {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { line, command, part, simulated, recorded } = self;
         write!(f, "line {line}: {command}: {part} {simulated}, recorded {recorded}")
-    }
-}
-
-impl fmt::Display for RecordingError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "line {}: {}", self.line, self.reason)
     }
 }

@@ -1,21 +1,15 @@
 //! The errors of playback, as the user reads them.
 
-use std::fmt;
-
 use run_format::check::RunField;
 
 /// Why something was not done, as shown to the user.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{0}")]
 pub struct Refused(pub String);
 
-impl fmt::Display for Refused {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
-    }
-}
-
 /// Why a run could not be opened.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{message}")]
 pub struct OpenError {
     /// The message for the user.
     pub message: String,
@@ -23,10 +17,4 @@ pub struct OpenError {
     pub location: Option<RunField>,
     /// The parts of the message, if a setting is wrong.
     pub setting: Option<system_api::SettingError>,
-}
-
-impl fmt::Display for OpenError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.message)
-    }
 }

@@ -5,7 +5,6 @@
 //! messages, states and notes ([`Tracer`]). The trace replays the run from start to end.
 
 use std::collections::BTreeMap;
-use std::fmt;
 use std::io::{self, Write};
 use std::rc::Rc;
 
@@ -47,14 +46,17 @@ pub enum RunEnd {
 }
 
 /// Why a trace is missing or incomplete.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
 pub enum TraceError {
     /// The system with this title has no traces.
+    #[error("Traces are not supported for {0}")]
     Unsupported(&'static str),
     /// The run does not open.
+    #[error(transparent)]
     Open(OpenError),
     /// The lines cannot be written.
-    Write(io::Error),
+    #[error(transparent)]
+    Write(#[from] io::Error),
 }
 
 /// Plays a run, writes its trace, and returns the run's digest.
@@ -297,22 +299,6 @@ impl RunEnd {
             Self::Time(us) => Micros(us),
             Self::SavedPosition(end) if end.nth == 0 => Micros(end.at_us.saturating_sub(1)),
             Self::SavedPosition(end) => Micros(end.at_us),
-        }
-    }
-}
-
-impl From<io::Error> for TraceError {
-    fn from(error: io::Error) -> Self {
-        Self::Write(error)
-    }
-}
-
-impl fmt::Display for TraceError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Unsupported(title) => write!(f, "Traces are not supported for {title}"),
-            Self::Open(reason) => reason.fmt(f),
-            Self::Write(reason) => reason.fmt(f),
         }
     }
 }

@@ -28,13 +28,16 @@ use crate::{
 pub const FILE_MAX: usize = 1 << 20;
 
 /// Why a file cannot be read. Lines are numbered from 1.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FileError {
     /// The file is longer than [`FILE_MAX`].
+    #[error("The file has more than {} MiB, which is the maximum", FILE_MAX >> 20)]
     TooLong,
     /// The file has no fields.
+    #[error("The file is empty. Enter at least the system, as in system = \"raft\"")]
     Empty,
     /// A line is not valid TOML, or does not describe a valid run.
+    #[error("Line {line}: {message}")]
     Invalid {
         /// The line.
         line: usize,
@@ -499,20 +502,6 @@ fn is_unquoted_text(word: &str, message: &str) -> bool {
 
 fn invalid(line: usize, message: impl fmt::Display) -> FileError {
     FileError::Invalid { line, message: message.to_string() }
-}
-
-impl fmt::Display for FileError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::TooLong => {
-                write!(f, "The file has more than {} MiB, which is the maximum", FILE_MAX >> 20)
-            }
-            Self::Empty => {
-                f.write_str("The file is empty. Enter at least the system, as in system = \"raft\"")
-            }
-            Self::Invalid { line, message } => write!(f, "Line {line}: {message}"),
-        }
-    }
 }
 
 #[cfg(test)]

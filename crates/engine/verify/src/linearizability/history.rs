@@ -84,17 +84,22 @@ pub struct Call {
 }
 
 /// Why an event cannot be appended to a history.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InvalidEvent {
     /// The model has no such operation.
+    #[error("invokes an operation that the {0} model does not have")]
     UnsupportedOperation(Model),
     /// The process already has an open operation.
+    #[error("invokes an operation before its previous one has completed")]
     Busy,
     /// The last operation of the process completed as [`Completion::Info`].
+    #[error("continues after an `info` completion; use a new process for later operations")]
     Crashed,
     /// The process has no open operation.
+    #[error("completes an operation that it did not invoke")]
     NotInvoked,
     /// A read took effect, but has no value.
+    #[error("completes a read without a value")]
     ReadWithoutValue,
 }
 
@@ -251,22 +256,6 @@ impl fmt::Display for Value {
             Self::Null => f.write_str("null"),
             Self::Number(text) => f.write_str(text),
             Self::Text(text) => write!(f, "{text:?}"),
-        }
-    }
-}
-
-impl fmt::Display for InvalidEvent {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::UnsupportedOperation(model) => {
-                write!(f, "invokes an operation that the {model} model does not have")
-            }
-            Self::Busy => f.write_str("invokes an operation before its previous one has completed"),
-            Self::Crashed => f.write_str(
-                "continues after an `info` completion; use a new process for later operations",
-            ),
-            Self::NotInvoked => f.write_str("completes an operation that it did not invoke"),
-            Self::ReadWithoutValue => f.write_str("completes a read without a value"),
         }
     }
 }

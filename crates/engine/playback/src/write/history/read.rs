@@ -1,7 +1,6 @@
 //! Reads a history entry by entry. An error names the line.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt;
 use std::io::{self, BufRead};
 
 use serde_json::{Map, Value as Json};
@@ -29,9 +28,10 @@ struct Location {
 }
 
 /// Why a history cannot be read.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
 pub enum HistoryError {
     /// An entry is malformed, or cannot follow the earlier ones.
+    #[error("Line {line}: {reason}")]
     Invalid {
         /// Its number, counted from 1.
         line: usize,
@@ -39,6 +39,7 @@ pub enum HistoryError {
         reason: String,
     },
     /// The lines cannot be read.
+    #[error("Cannot read the input: {0}")]
     Unreadable(io::Error),
 }
 
@@ -315,14 +316,5 @@ fn scalar(json: &Json) -> Option<Value> {
             _ => number.to_string(),
         })),
         Json::Bool(_) | Json::Array(_) | Json::Object(_) => None,
-    }
-}
-
-impl fmt::Display for HistoryError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Invalid { line, reason } => write!(f, "Line {line}: {reason}"),
-            Self::Unreadable(reason) => write!(f, "Cannot read the input: {reason}"),
-        }
     }
 }
