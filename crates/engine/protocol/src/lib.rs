@@ -72,6 +72,7 @@ mod log;
 mod nodes;
 mod process;
 mod quorum;
+mod short_string;
 mod sorted;
 
 pub use digest::{Canonical, Digest};
@@ -80,4 +81,5 @@ pub use log::{Log, Slice};
 pub use nodes::NodeSet;
 pub use process::{Clock, Input, Micros, NodeId, Now, Process, Span, WriteId};
 pub use quorum::{majority, nth_highest};
+pub use short_string::{ShortString, ShortStringError};
 pub use sorted::{SortedMap, SortedSet};

@@ -11,7 +11,7 @@ use crate::config::Config;
 use crate::message::Message;
 use crate::node::{Command, Node, Output, Timer};
 use crate::note::Note;
-use crate::value::Value;
+use crate::value::{Value, default_value};
 
 /// A client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -32,7 +32,7 @@ impl Client {
         let nth = id.0 - servers;
         let first = config.proposers.first().expect("a cluster has a proposer");
         let proposer = (0..nth).fold(first, |proposer, _| config.proposer_after(proposer));
-        Self { config, default_value: Value::letter(nth), pending: None, chosen: None, proposer }
+        Self { config, default_value: default_value(nth), pending: None, chosen: None, proposer }
     }
 
     /// The proposed value, while the reply is pending.

@@ -41,4 +41,4 @@ pub use note::{BallotReason, IgnoreReason, Note, ValueSource};
 pub use proposer::{Phase, Proposer, outranks};
 pub use quorums::Quorums;
 pub use server::Server;
-pub use value::{Value, ValueError};
+pub use value::Value;

@@ -23,7 +23,7 @@ mod state_machine;
 pub use driver::{Driver, Event, Owner, StateMachine};
 pub use kv_store::{
     Answer, Applied, Client, ClientCommand, ClientNote, ClientTimer, Command, Machine, Operation,
-    Outcome, Phase, ReadMode, Request, Serial, SessionId, ShortString, ShortStringError, Workload,
+    Outcome, Phase, ReadMode, Request, Serial, SessionId, ShortString, Workload,
 };
 pub use message::Message;
 pub use node::{Config, Disk, Duplicates, Node, Output, Record, Timer};

@@ -16,7 +16,6 @@ mod machine;
 mod message;
 mod note;
 mod request;
-mod short_string;
 mod snapshot;
 mod text;
 mod workload;
@@ -28,6 +27,8 @@ pub use machine::{Answer, Applied, Machine, Operation, SessionId};
 pub use message::{Message, Outcome, ReadMode};
 pub use note::ClientNote;
 pub use request::{Command, Request, Serial};
-pub use short_string::{ShortString, ShortStringError};
 pub use snapshot::Sessions;
 pub use workload::{Workload, generated_operation};
+
+/// A key or a value.
+pub type ShortString = protocol::ShortString<15>;

@@ -5,8 +5,8 @@ use std::fmt;
 
 use protocol::{Canonical, Digest, NodeId, SortedMap};
 
+use crate::ShortString;
 use crate::request::Serial;
-use crate::short_string::ShortString;
 
 /// An operation that a client can request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -2,9 +2,9 @@
 
 use protocol::{Canonical, Digest, NodeId};
 
+use crate::ShortString;
 use crate::machine::{Answer, SessionId};
 use crate::request::{Request, Serial};
-use crate::short_string::ShortString;
 
 /// A message between a client and a server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -2,10 +2,10 @@
 
 use protocol::NodeId;
 
+use crate::ShortString;
 use crate::machine::{Answer, SessionId};
 use crate::message::ReadMode;
 use crate::request::Request;
-use crate::short_string::ShortString;
 
 /// An action of a client.
 #[expect(missing_docs, reason = "each variant documents its fields")]

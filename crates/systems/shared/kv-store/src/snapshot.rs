@@ -4,9 +4,9 @@
 
 use std::rc::Rc;
 
+use crate::ShortString;
 use crate::machine::{Answer, Machine, Session, SessionId};
 use crate::request::Serial;
-use crate::short_string::ShortString;
 
 /// Whether a snapshot contains the sessions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -2,9 +2,9 @@
 
 use std::fmt;
 
+use crate::ShortString;
 use crate::machine::{Answer, Operation};
 use crate::message::ReadMode;
-use crate::short_string::ShortString;
 
 impl Operation {
     /// Parses the tokens of a command such as `put x 7`.

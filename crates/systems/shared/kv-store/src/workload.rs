@@ -2,10 +2,10 @@
 
 use protocol::{Micros, NodeId, Span};
 
+use crate::ShortString;
 use crate::machine::Operation;
 use crate::message::ReadMode;
 use crate::request::Serial;
-use crate::short_string::ShortString;
 
 /// Client settings: think time, timeouts and retries.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -3,12 +3,12 @@
 use std::fmt;
 use std::str::FromStr;
 
-use protocol::{Canonical, Digest};
+use crate::digest::{Canonical, Digest};
 
-/// A key or a value: 1 to 15 bytes of printable ASCII without spaces.
+/// A key or a value: 1 to `N` bytes of printable ASCII without spaces. `N` is 8 to 16.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct ShortString {
-    bytes: [u8; Self::BYTES_MAX],
+pub struct ShortString<const N: usize> {
+    bytes: [u8; N],
     len: u8,
 }
 
@@ -17,15 +17,13 @@ pub struct ShortString {
 pub enum ShortStringError {
     /// The string is empty.
     Empty,
-    /// The string has more than 15 bytes.
-    TooLong,
+    /// The string has more than this many bytes.
+    TooLong(usize),
     /// The string contains a space, or a character that is not printable ASCII.
     InvalidCharacter,
 }
 
-impl ShortString {
-    const BYTES_MAX: usize = 15;
-
+impl<const N: usize> ShortString<N> {
     /// The string as text.
     pub fn as_str(&self) -> &str {
         std::str::from_utf8(&self.bytes[..usize::from(self.len)]).expect("the bytes are ASCII")
@@ -42,11 +40,12 @@ impl ShortString {
 
     /// A number in decimal.
     pub fn number(number: u32) -> Self {
+        const { assert!(10 <= N) };
         number.to_string().parse().expect("ten digits fit")
     }
 }
 
-impl FromStr for ShortString {
+impl<const N: usize> FromStr for ShortString<N> {
     type Err = ShortStringError;
 
     fn from_str(text: &str) -> Result<Self, ShortStringError> {
@@ -56,47 +55,53 @@ impl FromStr for ShortString {
         if !text.bytes().all(|byte| byte.is_ascii_graphic()) {
             return Err(ShortStringError::InvalidCharacter);
         }
-        let mut bytes = [0; Self::BYTES_MAX];
-        bytes
-            .get_mut(..text.len())
-            .ok_or(ShortStringError::TooLong)?
-            .copy_from_slice(text.as_bytes());
-        Ok(Self { bytes, len: u8::try_from(text.len()).map_err(|_| ShortStringError::TooLong)? })
+        if N < text.len() {
+            return Err(ShortStringError::TooLong(N));
+        }
+        let mut bytes = [0; N];
+        bytes[..text.len()].copy_from_slice(text.as_bytes());
+        Ok(Self { bytes, len: u8::try_from(text.len()).expect("`N` is at most 16") })
     }
 }
 
 impl fmt::Display for ShortStringError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Empty => "is empty",
-            Self::TooLong => "is longer than 15 characters",
-            Self::InvalidCharacter => "may contain only ASCII letters, digits and punctuation",
-        })
+        match self {
+            Self::Empty => f.write_str("is empty"),
+            Self::TooLong(max) => write!(f, "is longer than {max} characters"),
+            Self::InvalidCharacter => {
+                f.write_str("may contain only ASCII letters, digits and punctuation")
+            }
+        }
     }
 }
 
-impl fmt::Display for ShortString {
+impl<const N: usize> fmt::Display for ShortString<N> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.as_str())
     }
 }
 
-impl fmt::Debug for ShortString {
+impl<const N: usize> fmt::Debug for ShortString<N> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         fmt::Display::fmt(self, f)
     }
 }
 
-impl Canonical for ShortString {
+impl<const N: usize> Canonical for ShortString<N> {
     fn canonical(&self, digest: &mut Digest) {
-        // Same digest as for its text, but eight bytes at a time.
+        const { assert!(8 <= N && N <= 16) };
         let (first, rest) = self.bytes.split_at(8);
         let string = |part: &[u8]| {
             let mut bytes = [0; 8];
             bytes[..part.len()].copy_from_slice(part);
             u64::from_le_bytes(bytes)
         };
-        digest.word(u64::from(self.len));
+        // A type that fills at most one word needs no length. A longer one has the same digest
+        // as its text.
+        if 8 < N {
+            digest.word(u64::from(self.len));
+        }
         digest.word(string(first));
         if self.len > 8 {
             digest.word(string(rest));
@@ -113,13 +118,13 @@ mod tests {
         for (text, expected) in [
             ("x", Ok("x")),
             ("fifteen-letters", Ok("fifteen-letters")),
-            ("sixteen-letters!", Err(ShortStringError::TooLong)),
+            ("sixteen-letters!", Err(ShortStringError::TooLong(15))),
             ("", Err(ShortStringError::Empty)),
             ("a b", Err(ShortStringError::InvalidCharacter)),
             ("é", Err(ShortStringError::InvalidCharacter)),
             ("a\n", Err(ShortStringError::InvalidCharacter)),
         ] {
-            let string: Result<ShortString, ShortStringError> = text.parse();
+            let string: Result<ShortString<15>, ShortStringError> = text.parse();
             assert_eq!(
                 string.as_ref().map(ShortString::as_str).map_err(|error| *error),
                 expected,
@@ -132,7 +137,7 @@ mod tests {
     fn digest_equals_text_digest() {
         for text in ["x", "1234567", "12345678", "123456789", "fifteen-letters"] {
             let (mut string_digest, mut text_digest) = (Digest::default(), Digest::default());
-            text.parse::<ShortString>().unwrap().canonical(&mut string_digest);
+            text.parse::<ShortString<15>>().unwrap().canonical(&mut string_digest);
             text_digest.text(text);
             assert_eq!(string_digest, text_digest, "{text}");
         }
