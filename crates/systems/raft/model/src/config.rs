@@ -172,8 +172,8 @@ impl ClusterConfig {
     }
 
     /// The same servers, but the last `spare` of them are not members at first.
-    #[must_use]
-    pub fn with_spare(mut self, spare: u8) -> Self {
+    #[cfg(test)]
+    pub(crate) fn with_spare(mut self, spare: u8) -> Self {
         assert!(spare < self.servers, "a cluster has a member");
         self.store.spare = spare;
         let members = (0..self.servers - spare).map(NodeId).collect();

@@ -82,14 +82,6 @@ impl Config {
         };
         Self { zab: Rc::new(zab), service: Rc::new(service), client: Rc::new(client), clients }
     }
-
-    /// Injects a bug into the servers and the clients.
-    #[must_use]
-    pub fn with_bug(self, bug: Bug) -> Self {
-        let service = ServerConfig { bug: Some(bug), ..(*self.service).clone() };
-        let client = ClientConfig { bug: Some(bug), ..(*self.client).clone() };
-        Self { service: Rc::new(service), client: Rc::new(client), ..self }
-    }
 }
 
 impl ServerConfig {

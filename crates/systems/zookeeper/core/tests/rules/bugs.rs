@@ -1,5 +1,7 @@
 //! Each injected bug causes a failure, in a schedule that is safe without it.
 
+use std::rc::Rc;
+
 use protocol::NodeId;
 use synod_zookeeper::{Bug, Config, Link, Op};
 
@@ -7,10 +9,10 @@ use super::net::Net;
 use super::{config, connected_ensemble, path};
 
 fn config_with(bug: Option<Bug>, servers: u8, clients: u8) -> Config {
-    match bug {
-        Some(bug) => config(servers, clients).with_bug(bug),
-        None => config(servers, clients),
-    }
+    let mut config = config(servers, clients);
+    Rc::make_mut(&mut config.service).bug = bug;
+    Rc::make_mut(&mut config.client).bug = bug;
+    config
 }
 
 #[test]
