@@ -6,6 +6,7 @@ mod mutants;
 mod mutation;
 mod others;
 mod search;
+mod variants;
 
 use std::ops::RangeInclusive;
 

@@ -5,7 +5,7 @@ use synod_exercises::{BUILT_IN, BuiltIn, Misstep, Options, Step, built_in};
 use crate::common::{report_of, report_until_failure};
 
 const RAFT: &str = include_str!("built_in/programs/figure-2.js");
-const PAXOS: &str = include_str!("missteps/paxos.js");
+const PAXOS: &str = include_str!("built_in/programs/paxos.js");
 
 /// A bug, as edits of a correct program.
 struct Bug {

@@ -1,15 +1,12 @@
 //! Programs that share no code with the reference solutions: every correct design passes, and a bug
 //! fails the schedule that is meant for it. The programs are model-written.
 
+use super::variants::{pre_vote, snapshots, sticky, ticker};
 use super::{
     assert_fails, assert_other_raft_passes, assert_passes, edit, step, without_log_invariants,
 };
 
 pub(super) const FIGURE_2: &str = include_str!("programs/figure-2.js");
-const PRE_VOTE: &str = include_str!("programs/pre-vote.js");
-const SNAPSHOTS: &str = include_str!("programs/snapshots.js");
-const STICKY: &str = include_str!("programs/sticky.js");
-const TICKER: &str = include_str!("programs/ticker.js");
 const COUNTING_TICKS: &str = include_str!("programs/counting-ticks.js");
 pub(super) const PAXOS: &str = include_str!("programs/paxos.js");
 const BROADCAST: &str = include_str!("programs/broadcast.js");
@@ -24,19 +21,19 @@ pub(super) fn edits(code: &str, edits: Edits<'_>) -> String {
 #[test]
 #[ignore = "slow: runs the checks of an exercise"]
 fn pre_vote_passes() {
-    assert_other_raft_passes(PRE_VOTE, 3);
+    assert_other_raft_passes(&pre_vote(), 3);
 }
 
 #[test]
 #[ignore = "slow: runs the checks of an exercise"]
 fn leader_stickiness_passes() {
-    assert_other_raft_passes(STICKY, 4);
+    assert_other_raft_passes(&sticky(), 4);
 }
 
 #[test]
 #[ignore = "slow: runs the checks of an exercise"]
 fn ticker_passes() {
-    assert_other_raft_passes(TICKER, 5);
+    assert_other_raft_passes(&ticker(), 5);
 }
 
 #[test]
@@ -51,7 +48,7 @@ fn set_timeout_passes() {
     let reset = "clearTimeout(deadline);
                  deadline = setTimeout(() => onTimer(node), 150 + 150 * Math.random());";
     let code = edits(
-        TICKER,
+        &ticker(),
         &[
             ("deadline = node.now() + 150 + 150 * Math.random();", reset),
             (" || node.now() < deadline", ""),
@@ -63,8 +60,8 @@ fn set_timeout_passes() {
 #[test]
 #[ignore = "slow: runs the checks of an exercise"]
 fn snapshots_pass() {
-    assert_other_raft_passes(&edit(SNAPSHOTS, "snap.index >= 8", "snap.index >= 2"), 8);
-    assert_other_raft_passes(SNAPSHOTS, 9);
+    assert_other_raft_passes(&edit(&snapshots(), "snap.index >= 8", "snap.index >= 2"), 8);
+    assert_other_raft_passes(&snapshots(), 9);
 }
 
 #[test]
@@ -144,7 +141,7 @@ fn log_that_is_saved_only_if_it_grew_fails() {
 #[test]
 #[ignore = "slow: runs the checks of an exercise"]
 fn other_bugs_fail() {
-    let fails = |key, code, (find, replace), schedule, violates| {
+    let fails = |key, code: &str, (find, replace), schedule, violates| {
         assert_fails(find, &step(key), &edit(code, find, replace), schedule, violates);
     };
     let no_timer = (r#"if (role === "leader") resetTimer(node);"#, "");
@@ -158,14 +155,14 @@ fn other_bugs_fail() {
         Some("Linearizability"),
     );
     let any_vote = ("(votedFor === null || votedFor === from)", "true");
-    for code in [PRE_VOTE, TICKER] {
+    for code in [pre_vote(), ticker()] {
         let any_log = ("votedFor === from) && upToDate", "votedFor === from)");
         let code = code.replace("const ok = m.next > currentTerm &&", "const ok = true ||");
         let code = edit(&code, any_log.0, any_log.1);
         let schedule = "A candidate lacks an entry";
         assert_fails(schedule, &step("raft/commit"), &code, schedule, Some("Leader Completeness"));
     }
-    fails("raft/election", TICKER, any_vote, "Two candidates", Some("Election Safety"));
+    fails("raft/election", &ticker(), any_vote, "Two candidates", Some("Election Safety"));
 
     let counts_messages = ("promises.set(from,", "promises.set(promises.size,");
     fails("paxos/paxos", PAXOS, counts_messages, "A Promise arrives twice", Some("Agreement"));
