@@ -13,6 +13,7 @@ mod explanations;
 mod faults;
 mod fuzz;
 mod growth;
+mod invalid_commands;
 mod lanes;
 mod metrics;
 mod outages;

@@ -1,4 +1,4 @@
-//! Console commands: valid ones are preserved in links and files, and invalid ones have no effect.
+//! What console commands print, and that they are preserved in links and files.
 
 use playback::OpensAt;
 use run_format::{file, link, normalize};
@@ -34,31 +34,6 @@ fn help_examples_succeed() {
         if example.starts_with("lock") {
             run.act("c1 release");
         }
-    }
-}
-
-#[test]
-fn invalid_command_leaves_run_unchanged() {
-    let mut run = Harness::new("");
-    let before = (run.0.position(), run.0.save(OpensAt::Start));
-    for (command, expected) in [
-        ("c1 get a --nope", "Error: unknown flag: --nope"),
-        ("c1 get a --user root", "--user is not simulated"),
-        ("c1 set a 1", r#"Error: unknown command "set" for "etcdctl". Enter help for its"#),
-        ("c1 get a --endpoints s9", "Enter s1 to s3"),
-        ("c1 member add s4 --peer-urls=http://s4:2380", "spare"),
-        ("c1 member add s3 --peer-urls=x", "--peer-urls=http://s3:2380"),
-        ("c1 proclaim", "Usage: proclaim VALUE"),
-        ("c1 connect c2", "Unknown member c2"),
-        ("c1 release", "c1 has nothing to release"),
-        ("c1 interrupt", "c1 has no running command"),
-        ("c1", "Enter one of put"),
-        ("s1 get a", "Only clients"),
-        (&format!("c1 get {}", "k".repeat(200)), "at most 197 characters"),
-    ] {
-        let error = run.0.intervene(command).unwrap_err().0;
-        assert!(error.contains(expected), "{command}: {error}");
-        assert_eq!((run.0.position(), run.0.save(OpensAt::Start)), before);
     }
 }
 

@@ -1,4 +1,4 @@
-//! Console output, and the errors for invalid commands and settings.
+//! Console output, and the errors for invalid settings.
 
 use playback::Simulation;
 use run_format::{Setting, normalize};
@@ -33,27 +33,6 @@ fn console_prints_failures() {
     assert_eq!(output.as_deref(), Some("i1: timeout"));
     let output = run.act("crash r1", 0).act("c1 discover", 3_000).output("c1");
     assert_eq!(output.as_deref(), Some("Error: the registry is unavailable"));
-}
-
-#[test]
-fn invalid_command_leaves_run_unchanged() {
-    let mut run = TestSimulation::new("spares=1");
-    let digest = run.0.position().digest;
-    for (command, error) in [
-        ("c1 hang", "Unknown command for c1 (choose from discover, watch, request)"),
-        ("c1 discover Orders", "Unknown service “Orders” (choose from orders)"),
-        ("c1 request twice", "request takes no arguments"),
-        ("i1 register", "i1 is already running"),
-        ("i4 heartbeat", "i4 is stopped"),
-        (&format!("i4 register {}", "x".repeat(61)), "Enter metadata of at most 60 characters"),
-        ("r1 evict c1", "Enter an instance, as in evict i1"),
-        ("r1 evict i4", "r1 does not list this instance"),
-        ("r1 self-preservation off", "(choose from evict)"),
-    ] {
-        let message = run.0.intervene(command).expect_err(command).0;
-        assert!(message.contains(error), "{command}: {message}");
-    }
-    assert_eq!(run.0.position().digest, digest);
 }
 
 #[test]
