@@ -12,6 +12,7 @@ mod excuses;
 mod explanations;
 mod faults;
 mod fuzz;
+mod fuzz_replay;
 mod growth;
 mod invalid_commands;
 mod lanes;
