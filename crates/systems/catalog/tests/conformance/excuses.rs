@@ -143,8 +143,7 @@ impl ExcusedRuns {
             problems
                 .push(format!("{}: {excused} of {runs} excused, {stalled} stalled", entry.name));
         }
-        let is_linearizable = ["raft", "etcd", "multipaxos", "pbft"].contains(&entry.name);
-        if is_linearizable && histories < runs / 5 {
+        if entry.has_history && histories < runs / 5 {
             problems.push(format!("{}: {histories} of {runs} histories checked", entry.name));
         }
         problems

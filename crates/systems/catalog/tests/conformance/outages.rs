@@ -21,6 +21,7 @@ const IDLE_US: u64 = 500 * MS;
 /// The maximum time that clients need to find a working leader.
 const RECOVERY_US: u64 = 700 * MS;
 const STALL_ALERT: &str = "No write succeeded for more than 1 s";
+const FAILURE_WINDOW: &str = "failure_window";
 
 /// The faults of a run, which begin together.
 struct Case {
@@ -93,6 +94,13 @@ fn deployments(entry: &'static system_api::SystemEntry) -> Vec<Deployment> {
     all
 }
 
+/// Whether the settings make clients send requests by themselves. Otherwise the test does.
+fn has_automatic_load(deployment: &Deployment) -> bool {
+    deployment.run.config.iter().any(|setting| {
+        ["think", "request-interval"].contains(&setting.key.as_str()) && setting.value != "off"
+    })
+}
+
 /// The faults of the menu, and their worst forms for the leader or else the first server.
 fn cases(sim: &mut Sim) -> Vec<Case> {
     let mut from_menu = faults(sim);
@@ -128,7 +136,7 @@ fn cases(sim: &mut Sim) -> Vec<Case> {
 /// refused, such as a fault of a missing disk or a command to a busy client.
 fn play(deployment: &Deployment, case: &Case) -> Option<(Sim, Reported)> {
     let mut sim = deployment.warm_up();
-    let is_automatic = ["redis", "registry"].contains(&deployment.entry.name);
+    let is_automatic = has_automatic_load(deployment);
     if is_automatic {
         sim.run_for(3 * SECOND);
     }
@@ -259,7 +267,7 @@ fn check_downtime(case: &Case, observed: &Observed, reported: &Reported) -> Vec<
 /// A registry's failure window lasts as long as an outage of an instance makes requests fail.
 fn check_failure_window(case: &Case, observed: &Observed, reported: &Reported) -> Option<String> {
     let mut counters = reported.metrics.counters.iter();
-    let (_, window_us) = counters.find(|(counter, _)| counter.name == "failure_window")?;
+    let (_, window_us) = counters.find(|(counter, _)| counter.name == FAILURE_WINDOW)?;
     // The window is that of the latest outage, and a flapping link has one in every period.
     let is_same_outage = |a: &u64, b: &u64| !case.has_fault(&["flap "]) || b - a < SECOND / 2;
     let latest = observed.failures.chunk_by(is_same_outage).next_back().unwrap_or_default();
@@ -276,9 +284,11 @@ fn check_case(deployment: &Deployment, case: &Case) -> Option<Vec<String>> {
     let observed = Observed::of(&mut sim);
     assert!(!observed.successes.is_empty(), "{deployment} is under load");
     let mut all = check_stalls(case, &observed, &reported);
-    all.extend(check_failure_window(case, &observed, &reported));
-    // The requests of a registry's callers go to instances, and need no leader.
-    if deployment.entry.name != "registry" {
+    // Requests that go to a registry's instances need no leader, so it has a metric of its own.
+    let counters = deployment.entry.system.spec().texts.counters;
+    if counters.iter().any(|counter| counter.name == FAILURE_WINDOW) {
+        all.extend(check_failure_window(case, &observed, &reported));
+    } else {
         all.extend(check_downtime(case, &observed, &reported));
     }
     Some(all.iter().map(|message| format!("{deployment}, {:?}: {message}", case.faults)).collect())

@@ -1,26 +1,14 @@
 //! A stall despite a healthy majority is expected only if a fault outside that majority caused it.
 
 use run_format::SavedRun;
-use system_api::{Cluster, SystemRef};
-use verify::NamedSystem;
+use system_api::Cluster;
 use verify::fuzz::{Outcome, PROGRESS, Stall, stall_at_end};
 
 use crate::harness::{Sim, assert_all_systems, scripted};
 
 fn stall(run: &SavedRun) -> Option<Stall> {
-    let systems: [SystemRef; 8] = [
-        raft_model::RaftKv::SYSTEM,
-        etcd_model::Etcd::SYSTEM,
-        zookeeper_model::ZooKeeper::SYSTEM,
-        paxos_model::Paxos::SYSTEM,
-        multipaxos_model::MultiPaxos::SYSTEM,
-        pbft_model::Pbft::SYSTEM,
-        redis_model::Redis::SYSTEM,
-        registry_model::Registry::SYSTEM,
-    ];
-    let system = systems.into_iter().find(|it| it.spec().name == run.system);
-    let system = system.unwrap_or_else(|| panic!("add {} to `stall` in {}", run.system, file!()));
-    stall_at_end::<Cluster>(system, run)
+    let entry = synod_catalog::find(&run.system).expect("the name is in the catalog");
+    stall_at_end::<Cluster>(entry.system, run)
 }
 
 const fn expected(cause: &'static str) -> Stall {

@@ -153,8 +153,8 @@ impl Case {
         let rng = &mut Rng::new(name.bytes().map(u64::from).sum::<u64>() << 16 | seed);
         let mut sim = Sim::open(&SavedRun { seed, ..self.deployment.run.clone() });
         let mut halfway = Lanes::default();
-        // Paxos decides once, and so early that only an early fault can disturb it.
-        let first_ms = if self.deployment.entry.name == "paxos" { 50 } else { 1_000 };
+        // A single value is chosen so early that only an early fault can disturb it.
+        let first_ms = if self.expected.contains(&"Chosen:Chosen") { 50 } else { 1_000 };
         self.work(&mut sim, rng, first_ms);
         for round in 0..ROUNDS {
             let mut repairs = Vec::new();
