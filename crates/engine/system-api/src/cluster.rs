@@ -13,7 +13,7 @@ use verify::{ActionError, ChangeSet, Monitor, SystemUnderTest};
 use super::value::Encoded;
 use crate::{
     AnyState, Condition, Disk, GivenState, LeaderElection, Message, Node, Note, ParsedCommand,
-    Roster, RoundEvent, Rounds, SettingError, Settings, SystemRef, condition_warning,
+    Roster, RoundEvent, Rounds, SettingError, Settings, SystemRef, condition_warning, roles,
 };
 
 /// A cluster of any system.
@@ -180,6 +180,10 @@ impl SystemUnderTest for Cluster {
 
     fn resolve(world: &World<Self>, command: &ParsedCommand) -> Result<Choice<Node>, ActionError> {
         command.resolve(world)
+    }
+
+    fn has_role(world: &World<Self>, role: &str) -> bool {
+        roles::resolve(world, role).is_ok()
     }
 
     fn ignore_reason(world: &World<Self>, step: &Step<Node>) -> Option<String> {

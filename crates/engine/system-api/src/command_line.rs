@@ -69,6 +69,7 @@ pub trait CommandLine {
         None
     }
     /// Why the node cannot run this command in its current state. A script waits until it can.
+    /// The answer may depend only on that node, since it is asked again only after its steps.
     fn wait_reason(&self, _: &World<Cluster>, _: NodeId, _command: &Message) -> Option<String> {
         None
     }

@@ -2,7 +2,7 @@
 
 use protocol::NodeId;
 use sim::{PacketId, StepError, World};
-use verify::ActionError;
+use verify::{ActionError, Awaited};
 
 use crate::{Cluster, Config, Message};
 
@@ -29,10 +29,11 @@ pub(super) fn oldest(
     }
     let mut unsent = world.host(from).into_iter().flat_map(sim::Host::pending_sends);
     if unsent.any(|(receiver, message, _)| receiver == to && is_named(message)) {
-        return Err(ActionError::NotYet(awaits_sync(config, from)));
+        return Err(ActionError::not_yet(Awaited::Node(from), awaits_sync(config, from)));
     }
     let link = format!("from {} to {}", roster.name(from), roster.name(to));
-    Err(ActionError::NotYet(format!("No “{kind}” is in flight {link}")))
+    let awaited = Awaited::Message { from, to, kind: kind.to_owned() };
+    Err(ActionError::not_yet(awaited, format!("No “{kind}” is in flight {link}")))
 }
 
 /// Why a message is not in flight although its sender seems to have sent it.

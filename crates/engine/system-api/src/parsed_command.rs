@@ -5,7 +5,7 @@
 
 use run_format::normalize::LINE_BREAK;
 use sim::{Choice, Fault, World};
-use verify::ActionError;
+use verify::{ActionError, Awaited};
 
 use crate::{Cluster, Node, named_message, paste, roles, script};
 
@@ -53,10 +53,14 @@ impl ParsedCommand {
     pub(super) fn resolve(&self, world: &World<Cluster>) -> Result<Choice<Node>, ActionError> {
         match self {
             Self::Choice(choice) => require_ready(world, choice.clone()),
-            Self::Deferred { line, is_tolerated: true } => {
-                plain_choice(world, line).map_err(tolerate)
-            }
-            Self::Deferred { line, is_tolerated: false } => plain_choice(world, line),
+            Self::Deferred { line, is_tolerated } => match plain_choice(world, line) {
+                // A role can pass to another node in any step, and the command changes with it.
+                Err(ActionError::NotYet(wait)) if names_other_role(world, line, &wait.awaited) => {
+                    Err(ActionError::not_yet(Awaited::AnyStep, wait.reason))
+                }
+                Err(error) if *is_tolerated => Err(tolerate(error)),
+                result => result,
+            },
             Self::Refused(error) => Err(error.clone()),
         }
     }
@@ -86,7 +90,7 @@ fn require_ready(
         && let Some(command_line) = world.config().system.command_line()
         && let Some(reason) = command_line.wait_reason(world, *node, command)
     {
-        return Err(ActionError::NotYet(reason));
+        return Err(ActionError::not_yet(Awaited::Node(*node), reason));
     }
     if let Choice::Fault(fault) = &choice
         && let Fault::DeliverNow(id) | Fault::Drop(id) = **fault
@@ -107,6 +111,12 @@ fn depends_on_state(world: &World<Cluster>, line: &str) -> bool {
         || (line.starts_with("deliver ") || line.starts_with("drop ")) && !line.contains('#')
         || config.system.runs_program() && line.starts_with("timeout ")
         || command_line.is_some_and(|it| it.action(world, line).is_some())
+}
+
+/// Whether a plain command names a role besides the one that it may be waiting for.
+fn names_other_role(world: &World<Cluster>, line: &str, awaited: &Awaited) -> bool {
+    let is_awaited = |word| matches!(awaited, Awaited::Role(role) if role == word);
+    line.split_whitespace().any(|word| roles::is_role(world.config(), word) && !is_awaited(word))
 }
 
 /// An invalid command keeps a run from opening. A tolerated one is only refused when it is due.

@@ -3,7 +3,7 @@
 use protocol::{NodeId, NodeSet};
 use scene::Order;
 use sim::{Host, World};
-use verify::ActionError;
+use verify::{ActionError, Awaited};
 
 use crate::{Cluster, Config, Role};
 
@@ -47,7 +47,7 @@ pub(super) fn resolve(world: &World<Cluster>, command: &str) -> Result<String, A
         } else if let Some(alias) =
             system.spec().role_aliases.iter().find(|alias| alias.name == word)
         {
-            add(&roster.name((alias.find)(world).ok_or_else(|| waits_for(word))?));
+            add(&roster.name((alias.find)(world).ok_or_else(|| waits_for(word, word))?));
         } else if ROLES.contains(&word) {
             resolve_common(world, word)?.into_iter().for_each(|node| add(&roster.name(node)));
         } else {
@@ -79,8 +79,9 @@ pub(super) fn is_role(config: &Config, word: &str) -> bool {
         || config.system.spec().role_aliases.iter().any(|alias| alias.name == word)
 }
 
-fn waits_for(role: &str) -> ActionError {
-    ActionError::NotYet(format!("waits for a {role}"))
+/// The error for a role that names no node yet. `missing` is what the cluster lacks for it.
+fn waits_for(role: &str, missing: &str) -> ActionError {
+    ActionError::not_yet(Awaited::Role(role.to_owned()), format!("waits for a {missing}"))
 }
 
 /// The nodes that one of [`ROLES`] stands for, from the status of each server.
@@ -88,7 +89,7 @@ fn resolve_common(world: &World<Cluster>, word: &str) -> Result<Vec<NodeId>, Act
     let Config { roster, system, .. } = world.config();
     let leader = || {
         let latest = leaders(world).iter().max_by_key(|node| system.status(world, *node).epoch);
-        latest.ok_or_else(|| waits_for("leader"))
+        latest.ok_or_else(|| waits_for(word, "leader"))
     };
     let voters = || -> Vec<NodeId> {
         let sets = system.quorums(world).into_iter();
@@ -97,12 +98,12 @@ fn resolve_common(world: &World<Cluster>, word: &str) -> Result<Vec<NodeId>, Act
     Ok(match word {
         "follower" => {
             let first = with_role(world, |role| role == Role::Follower).next();
-            vec![first.ok_or_else(|| waits_for(word))?]
+            vec![first.ok_or_else(|| waits_for(word, word))?]
         }
         "candidate" => return Err(ActionError::unknown_node(word)),
         "crashed" => {
             let first = roster.servers().find(|it| world.host(*it).is_some_and(Host::can_restart));
-            vec![first.ok_or_else(|| waits_for("server that is down"))?]
+            vec![first.ok_or_else(|| waits_for(word, "server that is down"))?]
         }
         "minority" => minority(voters(), leader()?),
         "majority" => {
@@ -110,7 +111,7 @@ fn resolve_common(world: &World<Cluster>, word: &str) -> Result<Vec<NodeId>, Act
             system.members(world.config()).iter().filter(|node| !small.contains(node)).collect()
         }
         "halves" => match voters() {
-            voters if voters.len() < 2 => return Err(waits_for("second server")),
+            voters if voters.len() < 2 => return Err(waits_for(word, "second server")),
             voters => voters[..voters.len() / 2].to_vec(),
         },
         _ => vec![leader()?],

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use protocol::NodeId;
 use sim::{Bridge, Choice, Event, Fault, Step, World, fault_syntax};
-use verify::ActionError;
+use verify::{ActionError, Awaited};
 use view_model::{MenuAction, MenuGroup};
 
 use super::{named_message, node_conditions, roles};
@@ -114,7 +114,10 @@ fn parse_common(world: &World<Cluster>, text: &str) -> Result<Choice<Node>, Acti
         ["wake", name] => first_expiry(world, node(name)?),
         ["resume", "paused"] => match world.hosts().find(|(_, host)| host.paused) {
             Some((paused, _)) => fault(Fault::Resume(paused)),
-            None => Err(ActionError::NotYet("waits for a node that is paused".to_owned())),
+            None => Err(ActionError::not_yet(
+                Awaited::Pause,
+                "waits for a node that is paused".to_owned(),
+            )),
         },
         [verb @ ("deliver" | "drop"), link, kind]
             if !link.contains('#')
@@ -156,7 +159,10 @@ fn first_expiry(world: &World<Cluster>, node: NodeId) -> Result<Choice<Node>, Ac
     let timers = world.host(node).into_iter().flat_map(|host| &host.timers);
     match timers.min_by_key(|armed| (armed.due, armed.set_at)) {
         Some(armed) => Ok(Choice::Expire(node, armed.timer)),
-        None => Err(ActionError::NotYet(format!("{} has set no timer", world.display_name(node)))),
+        None => {
+            let reason = format!("{} has set no timer", world.display_name(node));
+            Err(ActionError::not_yet(Awaited::Node(node), reason))
+        }
     }
 }
 
@@ -165,10 +171,8 @@ fn expiry(world: &World<Cluster>, node: NodeId, timer: &str) -> Result<Choice<No
     let mut timers = world.host(node).into_iter().flat_map(|host| &host.timers);
     let armed =
         timers.find(|armed| armed.timer.name().eq_ignore_ascii_case(timer)).ok_or_else(|| {
-            ActionError::NotYet(format!(
-                "{} has not set the timer “{timer}”",
-                world.display_name(node)
-            ))
+            let reason = format!("{} has not set the timer “{timer}”", world.display_name(node));
+            ActionError::not_yet(Awaited::Node(node), reason)
         })?;
     Ok(Choice::Expire(node, armed.timer))
 }

@@ -57,6 +57,7 @@ mod random_faults;
 mod rng;
 mod run;
 mod script;
+mod wait;
 
 pub use change_set::ChangeSet;
 pub use ddmin::Ddmin;
@@ -69,3 +70,4 @@ pub use run::{ActionState, Advance, Run, SkippedIntervention, Violation};
 pub use script::{
     ActionError, NamedSystem, ParsedIntervention, Script, ScriptError, SystemUnderTest,
 };
+pub use wait::{Awaited, Wait};

@@ -4,13 +4,15 @@
 //!
 //! Invariant: a run depends only on its script and the initial state of its world. A clone
 //! continues exactly like the original.
+//!
+//! A longer run tends to have a longer script, so a step of the clock never searches the script.
 
 mod control;
 mod suspension;
 
 use std::collections::BTreeSet;
 
-use protocol::Micros;
+use protocol::{Micros, NodeId};
 use run_format::{ClockMode, SavedRun};
 use sim::{Choice, Event, Sentence, Step, World};
 
@@ -19,6 +21,7 @@ use crate::change_set::ChangeSet;
 use crate::ignored::{Ignored, NodeSnapshot};
 use crate::monitor::{Monitor, Property, broken_assumption};
 use crate::script::{ActionError, ParsedTrigger, Script, SystemUnderTest};
+use crate::wait::WaitingActions;
 
 /// A world with its monitors and its position in the script. A clone is a checkpoint.
 #[derive(Clone)]
@@ -30,8 +33,14 @@ pub struct Run<S: SystemUnderTest> {
     control: ControlRuns<S>,
     actions: Vec<ActionState>,
     /// The actions to try next, in the order of the file: those whose condition has held, those
-    /// that follow a finished one immediately, and those that wait for their target.
+    /// that follow a finished one immediately, and those whose wait may be over.
     ready: BTreeSet<usize>,
+    /// The waiting actions that are not ready.
+    waiting: WaitingActions,
+    /// No action before this index is open.
+    first_open: usize,
+    /// The last search for a timed action, unless the pending actions have changed since.
+    timed: Option<TimedSearch>,
     /// When an action was last tried. A caption or a refused action makes no step, so the world's
     /// time may be earlier.
     last_action_at: Micros,
@@ -122,6 +131,15 @@ pub struct SkippedIntervention {
     pub reason: String,
 }
 
+/// The result of a search for the earliest pending action that has a time.
+#[derive(Clone, Copy)]
+struct TimedSearch {
+    /// The index and the time of that action, if there is one.
+    earliest: Option<(usize, Micros)>,
+    /// The revision of the script that was searched.
+    revision: u32,
+}
+
 /// The source and the time of the next step.
 enum Next<S: SystemUnderTest> {
     Intervention(Micros),
@@ -158,6 +176,9 @@ impl<S: SystemUnderTest> Run<S> {
             violations: Vec::new(),
             actions: vec![ActionState::Pending; script.actions.len()],
             ready: BTreeSet::new(),
+            waiting: WaitingActions::default(),
+            first_open: 0,
+            timed: None,
             last_action_at: Micros(0),
             next_intervention: 0,
             skipped: Vec::new(),
@@ -283,7 +304,7 @@ impl<S: SystemUnderTest> Run<S> {
             };
             self.idled = step.is_none();
             if let Some(step) = step {
-                self.after_step(script, &events[first..]);
+                self.after_step(script, step.choice.node(), &events[first..]);
                 return Some(Advance::Step(step));
             }
             if captions < self.captions {
@@ -302,7 +323,7 @@ impl<S: SystemUnderTest> Run<S> {
         events.clear();
         self.world.apply(&step, events)?;
         self.idled = false;
-        self.after_step(script, events);
+        self.after_step(script, step.choice.node(), events);
         Ok(step)
     }
 
@@ -395,10 +416,23 @@ impl<S: SystemUnderTest> Run<S> {
 
     /// The next action of the script that can be tried, and when: one that is ready, or the earliest
     /// that has a time.
-    fn next_action(&self, script: &Script<S>) -> Option<(usize, Micros)> {
+    fn next_action(&mut self, script: &Script<S>) -> Option<(usize, Micros)> {
         if let Some(&index) = self.ready.first() {
             return Some((index, self.world.now().max(self.last_action_at)));
         }
+        // Overdue actions go in the order of the file, so a result holds only up to its time.
+        if let Some(TimedSearch { earliest, revision }) = self.timed
+            && revision == script.revision
+            && earliest.is_none_or(|(_, at)| self.world.now() <= at)
+        {
+            return earliest;
+        }
+        let earliest = self.find_earliest_timed(script);
+        self.timed = Some(TimedSearch { earliest, revision: script.revision });
+        earliest
+    }
+
+    fn find_earliest_timed(&self, script: &Script<S>) -> Option<(usize, Micros)> {
         let actions = script.actions.iter().zip(&self.actions).enumerate();
         let timed = actions.filter_map(|(index, (action, state))| match (&action.trigger, state) {
             (_, ActionState::Pending) if let Some(at) = self.rescheduled(index) => {
@@ -435,6 +469,9 @@ impl<S: SystemUnderTest> Run<S> {
     fn record_attempt(&mut self, script: &Script<S>, index: usize, at: Micros, state: ActionState) {
         self.ready.remove(&index);
         self.last_action_at = at;
+        if self.actions[index] == ActionState::Pending {
+            self.timed = None;
+        }
         // `immediately` follows the action above even if earlier ones are open, so that the commands
         // of one action stay together.
         let next_trigger = script.actions.get(index + 1).map(|action| &action.trigger);
@@ -479,7 +516,10 @@ impl<S: SystemUnderTest> Run<S> {
         });
         let (state, step) = match result {
             Ok(step) => (ActionState::Done(at), Some(step)),
-            Err(ActionError::NotYet(reason)) => (ActionState::Waiting(reason), None),
+            Err(ActionError::NotYet(wait)) => {
+                self.waiting.insert(index, wait.awaited);
+                (ActionState::Waiting(wait.reason), None)
+            }
             Err(error) => (ActionState::Refused(error.into_reason()), None),
         };
         self.record_attempt(script, index, at, state);
@@ -492,9 +532,9 @@ impl<S: SystemUnderTest> Run<S> {
         step
     }
 
-    /// Runs after each step: lets the monitors check it, retries the waiting actions, and tests the
+    /// Runs after each step: lets the monitors check it, wakes waiting actions, and tests the
     /// next condition.
-    fn after_step(&mut self, script: &Script<S>, events: &[Event<S::Node>]) {
+    fn after_step(&mut self, script: &Script<S>, actor: Option<NodeId>, events: &[Event<S::Node>]) {
         let (at, step) = (self.world.now(), self.world.steps());
         let changed = S::changes(&mut self.observed, &self.world, events).union(ChangeSet::STEP);
         for (reads, monitor) in &mut self.monitors {
@@ -517,17 +557,10 @@ impl<S: SystemUnderTest> Run<S> {
                 self.violations.push(violation);
             }
         }
-        self.retry();
-        self.test_next_trigger(script, events);
-    }
-
-    /// Schedules the actions that wait for their targets to be tried again.
-    fn retry(&mut self) {
-        for (index, state) in self.actions.iter().enumerate() {
-            if matches!(state, ActionState::Waiting(_)) {
-                self.ready.insert(index);
-            }
+        for index in self.waiting.wake(&self.world, actor) {
+            self.ready.insert(index);
         }
+        self.test_next_trigger(script, events);
     }
 
     /// Tests the condition of the first script action that has not finished.
@@ -535,14 +568,20 @@ impl<S: SystemUnderTest> Run<S> {
         if self.is_suspended {
             return;
         }
-        let Some(first) = self.actions.iter().position(ActionState::is_open) else { return };
+        while self.actions.get(self.first_open).is_some_and(|state| !state.is_open()) {
+            self.first_open += 1;
+        }
+        let first = self.first_open;
+        if self.actions.get(first) != Some(&ActionState::Pending) {
+            return;
+        }
         let holds = match &script.actions[first].trigger {
             ParsedTrigger::At(_) => false,
             ParsedTrigger::Immediately => true,
             ParsedTrigger::InvariantViolated => !self.violations.is_empty(),
             ParsedTrigger::When(condition) => S::holds(condition, &self.world, events),
         };
-        if holds && self.actions[first] == ActionState::Pending {
+        if holds {
             self.ready.insert(first);
         }
     }

@@ -11,6 +11,7 @@ use sim::{Choice, CommandOf, Event, Step, System, World};
 
 use crate::change_set::ChangeSet;
 use crate::monitor::Monitor;
+use crate::wait::{Awaited, Wait};
 
 /// A system whose runs can be scripted and checked.
 pub trait SystemUnderTest: System {
@@ -51,6 +52,10 @@ pub trait SystemUnderTest: System {
     /// Reads and resolves a command that is needed only once.
     fn choice(world: &World<Self>, text: &str) -> Result<Choice<Self::Node>, ActionError> {
         Self::resolve(world, &Self::read_command(world, text))
+    }
+    /// Whether a role that an action [waits for](Awaited::Role), such as `leader`, names a node now.
+    fn has_role(_: &World<Self>, _role: &str) -> bool {
+        true
     }
     /// Why a node would ignore this command or forced timeout, as a sentence without its full stop:
     /// `c1 holds no lock`. It is needed where the node itself logs no reason.
@@ -93,7 +98,7 @@ pub trait NamedSystem: 'static {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ActionError {
     /// The action may become possible, and is retried. For example, there is no leader yet.
-    NotYet(String),
+    NotYet(Wait),
     /// The action names a node that does not exist with these settings.
     UnknownNode(String),
     /// The text is ambiguous or would be misread, but a stored run may contain it. The run opens,
@@ -104,6 +109,11 @@ pub enum ActionError {
 }
 
 impl ActionError {
+    /// The error for an action that has to wait.
+    pub const fn not_yet(awaited: Awaited, reason: String) -> Self {
+        Self::NotYet(Wait { reason, awaited })
+    }
+
     /// Converts the error of a fault that cannot be parsed. An unknown node name is reported as
     /// such, not as an unknown command.
     pub fn from_parse_error(error: &ParseFaultError) -> Self {
@@ -127,7 +137,7 @@ impl ActionError {
     /// The reason, in a sentence.
     pub fn into_reason(self) -> String {
         match self {
-            Self::NotYet(reason)
+            Self::NotYet(Wait { reason, .. })
             | Self::UnknownNode(reason)
             | Self::Ambiguous(reason)
             | Self::Invalid(reason) => reason,
@@ -153,18 +163,13 @@ fn is_node_name(token: &str) -> bool {
 }
 
 /// The error for an action whose condition cannot be parsed.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("Action {}: {reason}", .action + 1)]
 pub struct ScriptError {
     /// The index of the action.
     pub action: usize,
     /// The reason.
     pub reason: String,
-}
-
-impl fmt::Display for ScriptError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Action {}: {}", self.action + 1, self.reason)
-    }
 }
 
 /// The parsed actions and the interventions of a run, shared by all its checkpoints. Their texts
@@ -173,6 +178,8 @@ impl fmt::Display for ScriptError {
 pub struct Script<S: SystemUnderTest> {
     pub(crate) clock: ClockMode,
     pub(crate) actions: Vec<ParsedAction<S>>,
+    /// Counts the changes of the actions' times, so that a run notices them.
+    pub(crate) revision: u32,
     /// The interventions, in order.
     pub interventions: Vec<ParsedIntervention<S>>,
     /// The point from which only the requests among the actions go on.
@@ -238,12 +245,14 @@ impl<S: SystemUnderTest> Script<S> {
         let actions = run.script.iter().enumerate().map(read).collect::<Result<_, _>>()?;
         let interventions = run.interventions.iter().cloned();
         let interventions = interventions.map(|it| ParsedIntervention::read(world, it)).collect();
-        Ok(Self { clock: run.clock, actions, interventions, suspension: run.suspension.clone() })
+        let suspension = run.suspension.clone();
+        Ok(Self { clock: run.clock, actions, revision: 0, interventions, suspension })
     }
 
     /// Makes the action with this index due at this time, in place of its trigger.
     pub fn schedule(&mut self, action: usize, at: Micros) {
         self.actions[action].trigger = ParsedTrigger::At(at);
+        self.revision += 1;
     }
 
     /// The interventions, as links and files hold them.

@@ -1,10 +1,12 @@
 //! Scripts that spell out an order of events, and the refusals that their authors meet.
 
+use protocol::Micros;
 use run_format::{ClockMode, Trigger};
 use sim::Event;
 use verify::ActionState;
 
-use crate::given_state::{play, saved};
+use crate::given_state::{open, play, saved};
+use crate::harness::SECOND;
 
 /// The state of the last of these commands, after s1 has started a ballot with the clock stopped.
 fn last_state(commands: &[&str]) -> ActionState {
@@ -35,6 +37,42 @@ fn script_waits_for_a_message_of_the_type() {
         }
     }
     assert_eq!(lost, [(1, 2)], "the first message to s2 is a Prepare");
+}
+
+/// Each attempt at an action allocates, if only for its reason.
+#[test]
+fn waiting_actions_are_not_retried_at_every_step() {
+    for (system, command) in [
+        ("raft", "drop s1>s2 snapshot"),
+        ("raft", "restart crashed"),
+        ("raft", "resume paused"),
+        ("etcd", "c1 release"),
+    ] {
+        let allocations = |actions: usize| {
+            let (mut run, script) =
+                open(&saved(system, "think = 'off'", &vec![(1, command); actions]));
+            let mut events = Vec::new();
+            let mut play_to = |us| while run.step(&script, Micros(us), &mut events).is_some() {};
+            play_to(SECOND);
+            let count = allocation_counter::measure(|| play_to(3 * SECOND)).count_total;
+            assert!(run.actions().iter().all(|state| matches!(state, ActionState::Waiting(_))));
+            count
+        };
+        assert_eq!(allocations(1_000), allocations(1), "{command}");
+    }
+}
+
+#[test]
+fn reason_follows_the_awaited_message() {
+    let reason = |commands: &[(u64, &str)]| {
+        let mut run = saved("paxos", "think = 'off'", commands);
+        run.clock = ClockMode::Stopped;
+        play(&run, 100).0.actions()[0].clone()
+    };
+    let commands = [(1, "drop s1>s2 prepare"), (2, "s1 prepare"), (3, "sync s1")];
+    assert!(matches!(reason(&commands[..1]), ActionState::Waiting(why) if why.contains("flight")));
+    assert!(matches!(reason(&commands[..2]), ActionState::Waiting(why) if why.contains("disk")));
+    assert!(matches!(reason(&commands), ActionState::Done(_)));
 }
 
 #[test]

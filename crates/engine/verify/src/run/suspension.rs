@@ -9,6 +9,7 @@ use sim::{Choice, World};
 
 use super::{ActionState, Next, Run};
 use crate::script::{ParsedTrigger, Script, SystemUnderTest};
+use crate::wait::WaitingActions;
 
 /// A request that the script does not reach within this many steps is left out.
 const LOOK_AHEAD_STEPS: u32 = 20_000;
@@ -62,6 +63,8 @@ impl<S: SystemUnderTest> Run<S> {
         self.rescheduled = self.request_times(script, Micros(suspension.at_us));
         self.is_suspended = true;
         self.ready.clear();
+        self.waiting = WaitingActions::default();
+        self.timed = None;
         for (index, action) in script.actions.iter().enumerate() {
             let is_kept = action.command.is_none()
                 && matches!(action.trigger, ParsedTrigger::At(at) if suspension.kept_us.contains(&at.0));

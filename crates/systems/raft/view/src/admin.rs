@@ -6,7 +6,7 @@ use protocol::{NodeId, NodeSet};
 use raft::{Change, ChangeError};
 use sim::World;
 use system_api::{Cluster, Config};
-use verify::ActionError;
+use verify::{ActionError, Awaited};
 
 use crate::has_raft::{HasRaft, leader};
 
@@ -63,7 +63,10 @@ fn parse<T: HasRaft>(
     let (tokens, to) = match tokens {
         [command @ .., "to", name] => (command, server(name)?),
         command => {
-            let no_leader = || ActionError::NotYet("waits for a leader".to_owned());
+            let no_leader = || {
+                let awaited = Awaited::Role("leader".to_owned());
+                ActionError::not_yet(awaited, "waits for a leader".to_owned())
+            };
             (command, leader::<T>(world).ok_or_else(no_leader)?.0)
         }
     };
