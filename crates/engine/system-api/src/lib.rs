@@ -131,5 +131,5 @@ pub use templates::{
 };
 pub use trace::{InspectorTracer, Json, TracedStates, Tracer, json, tracer};
 pub use unknown_nodes::{action_warning, condition_warning};
-pub use value::{Disk, Message, Node, Note, Timer, Value, notes, outputs};
+pub use value::{Disk, Message, Node, Note, Timer, Value, downcast_count, notes, outputs};
 pub use waits::{Exchange, Requirement, Wait};

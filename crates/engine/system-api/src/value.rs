@@ -2,6 +2,7 @@
 //! The simulator compares, hashes and encodes them. Only their own system downcasts them.
 
 use std::any::Any;
+use std::cell::Cell;
 use std::cmp::Ordering;
 use std::fmt::{self, Debug};
 use std::hash::{Hash, Hasher};
@@ -188,8 +189,21 @@ impl<V: Erased + ?Sized> Value<V> {
     /// # Panics
     /// If it has another type.
     pub fn get<T: 'static>(&self) -> &T {
+        if cfg!(debug_assertions) {
+            DOWNCASTS.set(DOWNCASTS.get() + 1);
+        }
         (*self.value).as_any().downcast_ref().expect("a run has the values of one system")
     }
+}
+
+thread_local! {
+    static DOWNCASTS: Cell<u64> = const { Cell::new(0) };
+}
+
+/// How often this thread has called [`Value::get`], or 0 without debug assertions. Tests measure
+/// work with it: a search through notes or messages allocates nothing, but reads each of them.
+pub fn downcast_count() -> u64 {
+    DOWNCASTS.get()
 }
 
 /// The notes of a step, with the node of each.

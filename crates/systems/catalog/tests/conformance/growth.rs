@@ -8,6 +8,7 @@ mod views;
 use std::fmt;
 
 use allocation_counter::{AllocationInfo, measure};
+use system_api::downcast_count;
 
 use super::faults::{MenuItem, faults};
 use crate::harness::{Deployment, SECOND, Sim, assert_all_systems, share};
@@ -109,28 +110,53 @@ fn run_cost_grows_linearly() {
 }
 
 /// A restarted server replays what it has on disk, which may cost as much as that is long.
+///
+/// It may replay everything in one step, and a search through the notes of that step allocates
+/// nothing. So the values that the busiest step reads are counted too.
 #[test]
 #[ignore = "slow: plays long runs"]
 fn restart_cost_grows_linearly() {
-    assert_all_systems(|entry| {
-        let restart_after = |steps| {
-            let mut sim = Deployment::baseline(entry).warm_up();
-            sim.play(steps, 10 * SHORT_US);
-            let server = sim.nodes(scene::Group::Server).pop().expect("a system has a server").name;
-            sim.intervene(&format!("crash {server}"));
-            let before = sim.steps();
-            let bytes = measure(|| {
-                sim.intervene(&format!("restart {server}"));
-                sim.run_for(2 * SECOND);
-            });
-            Cost::of(sim.steps() - before, bytes)
-        };
-        let [early, late] = [SHORT_STEPS, 10 * SHORT_STEPS].map(restart_after);
-        if late.is_within(12, early) {
-            return Vec::new();
+    assert_all_systems(|entry| Vec::from_iter(superlinear_restart(&Deployment::baseline(entry))));
+    // Only with sessions does a monitor check that each replayed request takes effect once.
+    assert_eq!(superlinear_restart(&baseline("raft").with("sessions", "on")), None);
+}
+
+fn superlinear_restart(deployment: &Deployment) -> Option<String> {
+    let restart_after = |steps| {
+        let mut sim = deployment.warm_up();
+        sim.play(steps, 10 * SHORT_US);
+        let server = sim.nodes(scene::Group::Server).pop().expect("a system has a server").name;
+        sim.intervene(&format!("crash {server}"));
+        let before = sim.steps();
+        let mut reads = 0;
+        let bytes = measure(|| reads = reads_of_busiest_step(&mut sim, &server));
+        (Cost::of(sim.steps() - before, bytes), reads)
+    };
+    let (early, early_reads) = restart_after(SHORT_STEPS);
+    let (late, late_reads) = restart_after(10 * SHORT_STEPS);
+    if late.is_within(12, early) && late_reads <= 12 * early_reads {
+        return None;
+    }
+    Some(format!(
+        "{deployment}: {early}, {early_reads} reads; ten times later: {late}, {late_reads} reads"
+    ))
+}
+
+/// Restarts a server and plays two seconds. Returns the most values that one step has read.
+fn reads_of_busiest_step(sim: &mut Sim, server: &str) -> u64 {
+    let end_us = sim.now() + 2 * SECOND;
+    let before = downcast_count();
+    sim.intervene(&format!("restart {server}"));
+    let mut most = downcast_count() - before;
+    while sim.now() < end_us {
+        let (steps, before) = (sim.steps(), downcast_count());
+        sim.play(steps + 1, end_us);
+        most = most.max(downcast_count() - before);
+        if sim.steps() == steps {
+            break;
         }
-        vec![format!("{}: {early}; ten times later: {late}", entry.name)]
-    });
+    }
+    most
 }
 
 /// Self-preservation keeps requests flowing to a paused instance, and a flapping one adds to the
