@@ -3,7 +3,9 @@
 //! The limit of a ratio lies just below the lowest value that a machine has given. A time alone has
 //! no limit.
 
+use playback::StopReason;
 use protocol::Micros;
+use run_format::{Action, SavedRun, Setting, Trigger};
 use synod_bench::model_check::{self, Scope};
 use synod_bench::{FullStack, Hour, SimulatorOnly, Work};
 
@@ -28,6 +30,8 @@ const WASM_RATIO_MIN: f64 = 0.09;
 const RAFT_CHECK_RATIO_MIN: f64 = 0.95;
 const PAXOS_CHECK_RATIO_MIN: f64 = 3.5;
 const WASM_CHECK_RATIO_MIN: f64 = 2.0;
+/// The most that a run ten times as long may cost.
+const GROWTH_MAX: f64 = 12.0;
 
 type Outcome = Result<(), String>;
 
@@ -43,6 +47,7 @@ pub(crate) fn print_all(scale: Scale) -> Outcome {
     why_latency(&mut wasm)?;
     server_scaling(scale);
     length_scaling(&long_run);
+    restart_scaling(scale);
     histories(scale);
     model_checks(scale);
     model_check_in_wasm(scale, &mut wasm)?;
@@ -228,7 +233,6 @@ fn server_scaling(scale: Scale) {
 }
 
 fn length_scaling(long_run: &LongRun) {
-    const FACTOR_MAX: f64 = 12.0;
     let tenfold = |exponent: f64| 10_f64.powf(exponent);
     let (time, memory) = long_run.growth();
     let (time, memory) = (tenfold(time), memory.map(tenfold));
@@ -236,8 +240,38 @@ fn length_scaling(long_run: &LongRun) {
         Some(memory) => format!("time {time:.1}x, memory {memory:.1}x"),
         None => format!("time {time:.1}x"),
     };
-    let is_met = time <= FACTOR_MAX && memory.is_none_or(|memory| memory <= FACTOR_MAX);
+    let is_met = time <= GROWTH_MAX && memory.is_none_or(|memory| memory <= GROWTH_MAX);
     print_row("a run of job A that is 10x as long", "12x", &measured, Some(is_met));
+}
+
+/// Without snapshots or checkpoints each restart replays the whole log, so no limit applies.
+fn restart_scaling(scale: Scale) {
+    for (system, setting) in [("raft", "snapshot-count"), ("multipaxos", "checkpoint")] {
+        let round = |_| {
+            let short = seconds_with_restarts(system, setting, 180);
+            seconds_with_restarts(system, setting, 1_800) / short
+        };
+        let growth = median(&(0..scale.rounds).map(round).collect::<Vec<f64>>());
+        let name = format!("a run of `{system}` with `{setting}` and restarts that is 10x as long");
+        print_row(&name, "12x", &format!("time {growth:.1}x"), Some(growth <= GROWTH_MAX));
+    }
+}
+
+/// The CPU time of a run with traffic, in which s2 restarts every 10 s and `setting` is 100.
+fn seconds_with_restarts(system: &str, setting: &str, seconds: u64) -> f64 {
+    const SECOND_US: u64 = 1_000_000;
+    let mut run = SavedRun::new(system);
+    run.seed = SEED;
+    run.config.push(Setting { key: setting.into(), value: "100".into() });
+    for second in (5..seconds).step_by(10) {
+        run.script.push(Action::new(Trigger::At(second * SECOND_US), "crash s2", ""));
+        run.script.push(Action::new(Trigger::At((second + 1) * SECOND_US), "restart s2", ""));
+    }
+    let mut sim = catalog::open(&run).expect("the run is valid");
+    thread_cpu_seconds(|| {
+        let progress = sim.advance(seconds * SECOND_US, u32::MAX);
+        assert!(progress.stop == StopReason::Reached, "the run violates no invariant");
+    })
 }
 
 fn histories(scale: Scale) {
