@@ -157,13 +157,11 @@ fn parse_common(world: &World<Cluster>, text: &str) -> Result<Choice<Node>, Acti
 /// The expiry of the node's timer that is due first, which need not have a name.
 fn first_expiry(world: &World<Cluster>, node: NodeId) -> Result<Choice<Node>, ActionError> {
     let timers = world.host(node).into_iter().flat_map(|host| &host.timers);
-    match timers.min_by_key(|armed| (armed.due, armed.set_at)) {
-        Some(armed) => Ok(Choice::Expire(node, armed.timer)),
-        None => {
-            let reason = format!("{} has set no timer", world.display_name(node));
-            Err(ActionError::not_yet(Awaited::Node(node), reason))
-        }
-    }
+    let Some(armed) = timers.min_by_key(|armed| (armed.due, armed.set_at)) else {
+        let reason = format!("{} has set no timer", world.display_name(node));
+        return Err(ActionError::not_yet(Awaited::Node(node), reason));
+    };
+    Ok(Choice::Expire(node, armed.timer))
 }
 
 /// The expiry of a timer that a user's program has named. It is known only while it is set.
