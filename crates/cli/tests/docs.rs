@@ -75,7 +75,9 @@ fn documented_actions_parse() {
     for command in blocks.iter().flat_map(|block| block.lines()) {
         match Cluster::choice(&world, &normalize::action(command)) {
             Ok(_) => {}
-            Err(ActionError::NotYet(_)) => assert!(command.contains("crashed"), "{command} waits"),
+            Err(ActionError::NotYet { .. }) => {
+                assert!(command.contains("crashed"), "{command} waits")
+            }
             Err(error) => panic!("{command}: {error:?}"),
         }
     }

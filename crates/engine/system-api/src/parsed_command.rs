@@ -55,8 +55,10 @@ impl ParsedCommand {
             Self::Choice(choice) => require_ready(world, choice.clone()),
             Self::Deferred { line, is_tolerated } => match plain_choice(world, line) {
                 // A role can pass to another node in any step, and the command changes with it.
-                Err(ActionError::NotYet(wait)) if names_other_role(world, line, &wait.awaited) => {
-                    Err(ActionError::not_yet(Awaited::AnyStep, wait.reason))
+                Err(ActionError::NotYet { awaited, reason })
+                    if names_other_role(world, line, &awaited) =>
+                {
+                    Err(ActionError::not_yet(Awaited::AnyStep, reason))
                 }
                 Err(error) if *is_tolerated => Err(tolerate(error)),
                 result => result,
@@ -123,6 +125,8 @@ fn names_other_role(world: &World<Cluster>, line: &str, awaited: &Awaited) -> bo
 fn tolerate(error: ActionError) -> ActionError {
     match error {
         ActionError::Invalid(reason) => ActionError::Ambiguous(reason),
-        ActionError::UnknownNode(_) | ActionError::Ambiguous(_) | ActionError::NotYet(_) => error,
+        ActionError::UnknownNode(_) | ActionError::Ambiguous(_) | ActionError::NotYet { .. } => {
+            error
+        }
     }
 }

@@ -90,9 +90,9 @@ fn parse_error(world: &World<Cluster>, text: &str) -> Option<String> {
     match script::parse(world, text) {
         Err(ActionError::Invalid(reason)) => Some(reason),
         Ok(_)
-        | Err(ActionError::NotYet(_) | ActionError::UnknownNode(_) | ActionError::Ambiguous(_)) => {
-            None
-        }
+        | Err(
+            ActionError::NotYet { .. } | ActionError::UnknownNode(_) | ActionError::Ambiguous(_),
+        ) => None,
     }
 }
 
@@ -304,7 +304,7 @@ impl<'a> Reader<'a> {
 
     fn parses(&self, entry: &Entry, command: &str) -> bool {
         let choice = script::parse(self.world, &self.normalised(entry, command));
-        matches!(choice, Ok(_) | Err(ActionError::NotYet(_)))
+        matches!(choice, Ok(_) | Err(ActionError::NotYet { .. }))
     }
 
     /// Whether a line can be a command of its own.
@@ -318,7 +318,9 @@ impl<'a> Reader<'a> {
             Err(ActionError::Invalid(_)) => false,
             // A lone word that looks like the name of a node is an argument of the line above.
             Err(
-                ActionError::NotYet(_) | ActionError::UnknownNode(_) | ActionError::Ambiguous(_),
+                ActionError::NotYet { .. }
+                | ActionError::UnknownNode(_)
+                | ActionError::Ambiguous(_),
             ) => entry.target.is_some() || command.contains(' '),
         }
     }

@@ -21,7 +21,7 @@ pub fn action_warning(world: &World<Cluster>, action: &str) -> Option<(WarningKi
     let addressed = (!is_command).then(|| format!("{named} to {first}"));
     for attempt in [action.to_owned(), named].into_iter().chain(addressed) {
         match Cluster::choice(world, &attempt) {
-            Err(ActionError::NotYet(_)) => {}
+            Err(ActionError::NotYet { .. }) => {}
             Err(ActionError::UnknownNode(reason)) => {
                 return Some((WarningKind::UnknownNode, reason));
             }

@@ -70,4 +70,4 @@ pub use run::{ActionState, Advance, Run, SkippedIntervention, Violation};
 pub use script::{
     ActionError, NamedSystem, ParsedIntervention, Script, ScriptError, SystemUnderTest,
 };
-pub use wait::{Awaited, Wait};
+pub use wait::Awaited;

@@ -516,9 +516,9 @@ impl<S: SystemUnderTest> Run<S> {
         });
         let (state, step) = match result {
             Ok(step) => (ActionState::Done(at), Some(step)),
-            Err(ActionError::NotYet(wait)) => {
-                self.waiting.insert(index, wait.awaited);
-                (ActionState::Waiting(wait.reason), None)
+            Err(ActionError::NotYet { awaited, reason }) => {
+                self.waiting.insert(index, awaited);
+                (ActionState::Waiting(reason), None)
             }
             Err(error) => (ActionState::Refused(error.into_reason()), None),
         };

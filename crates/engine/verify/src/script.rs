@@ -11,7 +11,7 @@ use sim::{Choice, CommandOf, Event, Step, System, World};
 
 use crate::change_set::ChangeSet;
 use crate::monitor::Monitor;
-use crate::wait::{Awaited, Wait};
+use crate::wait::Awaited;
 
 /// A system whose runs can be scripted and checked.
 pub trait SystemUnderTest: System {
@@ -98,7 +98,12 @@ pub trait NamedSystem: 'static {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ActionError {
     /// The action may become possible, and is retried. For example, there is no leader yet.
-    NotYet(Wait),
+    NotYet {
+        /// Until this happens, the action would fail again with the same reason.
+        awaited: Awaited,
+        /// The reason, in a sentence.
+        reason: String,
+    },
     /// The action names a node that does not exist with these settings.
     UnknownNode(String),
     /// The text is ambiguous or would be misread, but a stored run may contain it. The run opens,
@@ -111,7 +116,7 @@ pub enum ActionError {
 impl ActionError {
     /// The error for an action that has to wait.
     pub const fn not_yet(awaited: Awaited, reason: String) -> Self {
-        Self::NotYet(Wait { reason, awaited })
+        Self::NotYet { awaited, reason }
     }
 
     /// Converts the error of a fault that cannot be parsed. An unknown node name is reported as
@@ -137,7 +142,7 @@ impl ActionError {
     /// The reason, in a sentence.
     pub fn into_reason(self) -> String {
         match self {
-            Self::NotYet(Wait { reason, .. })
+            Self::NotYet { reason, .. }
             | Self::UnknownNode(reason)
             | Self::Ambiguous(reason)
             | Self::Invalid(reason) => reason,
@@ -286,7 +291,7 @@ fn invalid_reason<S: SystemUnderTest>(
 ) -> Option<String> {
     let choice = match S::resolve(start, command) {
         // No node has a role yet, so try it with a node name.
-        Err(ActionError::NotYet(_)) => S::choice(start, &substitute_roles(start, text)),
+        Err(ActionError::NotYet { .. }) => S::choice(start, &substitute_roles(start, text)),
         choice => choice,
     };
     let Err(ActionError::Invalid(reason)) = choice else { return None };

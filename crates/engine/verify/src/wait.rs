@@ -8,15 +8,6 @@ use sim::{Host, World};
 
 use crate::script::SystemUnderTest;
 
-/// Why an action is not possible yet.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Wait {
-    /// The reason, in a sentence.
-    pub reason: String,
-    /// Until this happens, the action would fail again with the same reason.
-    pub awaited: Awaited,
-}
-
 /// What an action waits for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Awaited {

@@ -115,7 +115,7 @@ pub(super) fn check_workload<S: ModelCheckable>(
 ) -> Result<(), BoundsError> {
     for command in &bounds.workload {
         match S::choice(world, command) {
-            Ok(Choice::Command(..)) | Err(ActionError::NotYet(_)) => {}
+            Ok(Choice::Command(..)) | Err(ActionError::NotYet { .. }) => {}
             Ok(_) => {
                 return Err(BoundsError::Workload(format!("“{command}” is not a client command")));
             }

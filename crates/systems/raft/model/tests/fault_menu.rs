@@ -296,7 +296,7 @@ fn candidate_alias_requires_a_candidate() {
     let mut cluster = TestCluster::new(&ClusterConfig::new(3, 0), SavedRun::new("raft").setup());
     while cluster.step(Micros(0)) {}
     let crash = |cluster: &TestCluster| Cluster::choice(cluster.world(), "crash candidate");
-    assert!(matches!(crash(&cluster), Err(ActionError::NotYet(_))));
+    assert!(matches!(crash(&cluster), Err(ActionError::NotYet { .. })));
     cluster.force(Micros(1), s1_timeout(cluster.world()));
     assert_eq!(crash(&cluster), Cluster::choice(cluster.world(), "crash s1"));
 }

@@ -63,10 +63,8 @@ fn parse<T: HasRaft>(
     let (tokens, to) = match tokens {
         [command @ .., "to", name] => (command, server(name)?),
         command => {
-            let no_leader = || {
-                let awaited = Awaited::Role("leader".to_owned());
-                ActionError::not_yet(awaited, "waits for a leader".to_owned())
-            };
+            // This is Raft's own leader, which need not be the node that has the role `leader`.
+            let no_leader = || ActionError::not_yet(Awaited::AnyStep, "waits for a leader".into());
             (command, leader::<T>(world).ok_or_else(no_leader)?.0)
         }
     };
