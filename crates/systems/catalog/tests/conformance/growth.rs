@@ -134,6 +134,7 @@ fn superlinear_restart(deployment: &Deployment) -> Option<String> {
     };
     let (early, early_reads) = restart_after(SHORT_STEPS);
     let (late, late_reads) = restart_after(10 * SHORT_STEPS);
+    assert!(0 < early_reads, "reads are counted only with debug assertions");
     if late.is_within(12, early) && late_reads <= 12 * early_reads {
         return None;
     }
