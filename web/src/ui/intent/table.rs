@@ -85,7 +85,7 @@ impl ActionInfo {
 
 /// All actions, in the order of the help.
 #[rustfmt::skip]
-pub(crate) static ACTIONS: [ActionInfo; 90] = [
+pub(crate) static ACTIONS: &[ActionInfo] = &[
     row(Action::Playback(PlaybackAction::PlayPause), "play", "Play", "Play or pause", &[key(" ")]).in_section(HelpSection::Playback),
     row(Action::Playback(PlaybackAction::StepForward), "forward", "Step forward", "Step one event forward", &[key("ArrowRight")]).in_section(HelpSection::Playback).repeating(),
     row(Action::Playback(PlaybackAction::StepBack), "back", "Step back", "Step one event back", &[key("ArrowLeft")]).in_section(HelpSection::Playback).repeating(),
