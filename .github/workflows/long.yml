@@ -71,6 +71,18 @@ jobs:
       - run: rustup toolchain install stable --profile minimal --target wasm32-unknown-unknown
       - run: cargo xtask build
 
+  # Its limits are sizes, counts and ratios within one run, so they hold on a shared machine too.
+  bench:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 22
+      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --target wasm32-unknown-unknown
+      - run: cargo xtask bench
+
   long:
     runs-on: ubuntu-24.04
     timeout-minutes: 360

@@ -24,9 +24,9 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          # The command needs the glibc that it was built with, or a later one. Debian 11 has 2.31,
+          # The command needs the glibc that it was built with, or a later one. Debian 12 has 2.36,
           # which docs/guide/installing.md promises.
-          - { os: ubuntu-24.04, container: "rust:1-bullseye" }
+          - { os: ubuntu-24.04, container: "rust:1-bookworm" }
           - { os: macos-15, container: "" }
           - { os: windows-2025, container: "" }
     runs-on: ${{ matrix.os }}
