@@ -22,6 +22,19 @@ test("a failed download is explained", async () => {
   await page.abandon();
 });
 
+for (const file of ["boot-*.js", "style-*.css"]) {
+  test(`without ${file}, the page only says to reload`, async () => {
+    const prepare = (page) => page.route(`**/${file}`, (route) => route.abort());
+    const page = await synod.openPage({ ready: false, prepare });
+    const advice = page.getByText("Check your connection and reload");
+    await advice.waitFor();
+    const { y, height } = await advice.boundingBox();
+    assert.ok(y + height < 0.8 * page.viewportSize().height, "it is not in the footer");
+    assert.doesNotMatch(await page.innerText("body"), /Crash the leader|starts in a moment/);
+    await page.abandon();
+  });
+}
+
 test("Help names the version, and links to the notices of third-party code", async () => {
   const page = await synod.openPage();
   await page.keyboard.press("?");

@@ -190,7 +190,24 @@ addEventListener("synod-first-picture", () => {
   requestNeededParts();
   keepLessonReadable();
 });
+addEventListener("load", requireStyle);
 start();
+
+/** Shows a failure in place of the page if its style sheet has not arrived. */
+function requireStyle() {
+  const style = getComputedStyle(document.documentElement);
+  // In a hidden frame, Firefox computes no style at all.
+  if (style.display === "" || style.getPropertyValue("--ink") !== "") {
+    return;
+  }
+  showFailure({
+    title: "Synod did not load",
+    text: "The page's style sheet failed to download. Check your connection and reload.",
+    button: "Try again",
+  });
+  // The panel has no style either, so it cannot cover the page.
+  document.getElementById("app").hidden = true;
+}
 
 async function start() {
   document.getElementById("shell-no-script").remove();

@@ -276,7 +276,8 @@
     clear();
     pressed = "";
     // A lesson can be read even if the program has failed to load.
-    const isOfUse = isWaiting() || (file?.steps && root.dataset.missing);
+    const hasFailed = root.dataset.missing !== undefined || root.classList.contains("has-load-failure");
+    const isOfUse = hasFailed ? file?.steps : isWaiting();
     if (file && isDrawn && isOfUse) {
       root.dataset.theme = stored("synod.theme") ?? (matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light");
       root.classList.add("is-taking-over");
@@ -312,4 +313,11 @@
   show();
   addEventListener("hashchange", show);
   addEventListener("synod-moving", handOver, { once: true });
+  addEventListener("load", () => {
+    // By now `boot.js` has removed this message, unless its download has failed.
+    if (document.getElementById("shell-no-script")) {
+      root.classList.add("has-load-failure");
+      show();
+    }
+  });
 }
