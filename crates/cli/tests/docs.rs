@@ -76,7 +76,7 @@ fn documented_actions_parse() {
         match Cluster::choice(&world, &normalize::action(command)) {
             Ok(_) => {}
             Err(ActionError::NotYet { .. }) => {
-                assert!(command.contains("crashed"), "{command} waits")
+                assert!(command.contains("crashed"), "{command} waits");
             }
             Err(error) => panic!("{command}: {error:?}"),
         }
