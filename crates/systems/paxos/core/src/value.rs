@@ -11,7 +11,15 @@ pub(crate) fn default_value(nth: u8) -> Value {
 
 #[cfg(test)]
 mod tests {
+    use protocol::ShortStringError;
+
     use super::*;
+
+    #[test]
+    fn a_value_has_at_most_eight_bytes() {
+        assert_eq!("8letters".parse::<Value>().unwrap().as_str(), "8letters");
+        assert_eq!("9-letters".parse::<Value>(), Err(ShortStringError::TooLong(8)));
+    }
 
     #[test]
     fn default_values_are_x_y_z_then_a() {
