@@ -379,7 +379,7 @@ impl RequestLog {
     }
 
     pub(crate) fn truncate(&mut self, steps: u64) {
-        self.0.retain(|(step, _)| *step <= steps);
+        self.0.truncate(self.0.partition_point(|(step, _)| *step <= steps));
     }
 
     /// The state after this many steps.

@@ -84,9 +84,9 @@ impl EvidenceLog {
 
     /// Forgets all after this many steps.
     pub(super) fn truncate(&mut self, steps: u64) {
-        self.findings.retain(|finding| finding.moment.step <= steps);
-        self.calls.retain(|call| call.step <= steps);
-        self.faults.retain(|(moment, _)| moment.step <= steps);
+        self.findings.truncate(self.findings.partition_point(|it| it.moment.step <= steps));
+        self.calls.truncate(self.calls.partition_point(|call| call.step <= steps));
+        self.faults.truncate(self.faults.partition_point(|(moment, _)| moment.step <= steps));
     }
 
     /// The latest findings within this many steps, newest first.

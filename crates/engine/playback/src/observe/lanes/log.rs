@@ -66,7 +66,7 @@ impl LaneLog {
     pub(crate) fn truncate(&mut self, here: Moment) {
         self.ended.truncate(self.ended.partition_point(|(step, ..)| *step <= here.step));
         self.conflicts.retain(|(step, ..)| *step <= here.step);
-        self.injections.retain(|it| it.step <= here.step);
+        self.injections.truncate(self.injections.partition_point(|it| it.step <= here.step));
         self.start_us = self.start_us.min(here.at.0);
     }
 
