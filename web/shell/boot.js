@@ -195,6 +195,10 @@ start();
 
 /** Shows a failure in place of the page if its style sheet has not arrived. */
 function requireStyle() {
+  // An earlier failure has its own message, which a lesson shows inside the page.
+  if (failed) {
+    return;
+  }
   const style = getComputedStyle(document.documentElement);
   // In a hidden frame, Firefox computes no style at all.
   if (style.display === "" || style.getPropertyValue("--ink") !== "") {
