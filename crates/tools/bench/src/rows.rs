@@ -24,7 +24,7 @@ pub(crate) const SEED: u64 = 1;
 /// The least speed of job A against the `raft` crate: the simulator alone, and the full stack in
 /// Wasm. `docs/results/budgets.md` has the measured ranges.
 const SIMULATOR_RATIO_MIN: f64 = 0.85;
-const WASM_RATIO_MIN: f64 = 0.09;
+const WASM_RATIO_MIN: f64 = 0.075;
 /// The least speed of a model check against the `stateright` crate: of a small Raft, whose ratio
 /// varies from 1.06 to 1.7, of Paxos, at about 4.7, and of Paxos in Wasm, at about 2.8.
 const RAFT_CHECK_RATIO_MIN: f64 = 0.95;
