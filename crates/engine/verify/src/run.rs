@@ -557,7 +557,7 @@ impl<S: SystemUnderTest> Run<S> {
                 self.violations.push(violation);
             }
         }
-        for index in self.waiting.wake(&self.world, actor) {
+        for index in self.waiting.wake(&self.world, actor, events) {
             self.ready.insert(index);
         }
         self.test_next_trigger(script, events);

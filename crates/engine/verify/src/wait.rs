@@ -4,7 +4,7 @@
 //! wait for the same thing form a group, so a step asks once for all of them.
 
 use protocol::NodeId;
-use sim::{Host, World};
+use sim::{Event, World};
 
 use crate::script::SystemUnderTest;
 
@@ -30,62 +30,104 @@ pub enum Awaited {
     AnyStep,
 }
 
-impl Awaited {
-    /// Whether it may have happened in the last step, which `actor` took. A fault has no actor.
-    fn may_have_happened<S: SystemUnderTest>(
-        &self,
+/// The actions that wait for the same thing.
+#[derive(Clone)]
+struct Group {
+    awaited: Awaited,
+    /// Their indices in the script.
+    actions: Vec<usize>,
+    /// How many of the sends that wait for the sender's disk are known to be other messages.
+    other_sends: usize,
+}
+
+impl Group {
+    /// Whether the last step, which `actor` took, may have ended the wait. A fault has no actor.
+    fn may_be_over<S: SystemUnderTest>(
+        &mut self,
         world: &World<S>,
         actor: Option<NodeId>,
+        events: &[Event<S::Node>],
     ) -> bool {
         // A node changes and sends only in its own steps, and in faults.
         let may_have_acted = |node: NodeId| actor.is_none_or(|actor| actor == node);
-        match self {
-            Self::Message { from, to, kind } => {
-                may_have_acted(*from) && has_sent(world, *from, *to, kind)
+        match &self.awaited {
+            Awaited::Message { from, to, kind } => {
+                may_have_acted(*from)
+                    && (has_sent(world, events, *from, *to, kind)
+                        || has_queued(world, events, *from, *to, kind, &mut self.other_sends))
             }
-            Self::Node(node) => may_have_acted(*node),
-            Self::Role(role) => S::has_role(world, role),
-            Self::Pause => world.hosts().any(|(_, host)| host.paused),
-            Self::AnyStep => true,
+            Awaited::Node(node) => may_have_acted(*node),
+            Awaited::Role(role) => S::has_role(world, role),
+            Awaited::Pause => world.hosts().any(|(_, host)| host.paused),
+            Awaited::AnyStep => true,
         }
     }
 }
 
-/// Whether a message of this type is in flight on the link, or waits for its sender's disk.
-fn has_sent<S: SystemUnderTest>(world: &World<S>, from: NodeId, to: NodeId, kind: &str) -> bool {
-    let is_awaited = |message| S::kind(message).eq_ignore_ascii_case(kind);
-    if world.packets_on_link(from, to).any(|(_, packet)| is_awaited(&packet.message)) {
-        return true;
-    }
-    let mut unsent = world.host(from).into_iter().flat_map(Host::pending_sends);
-    unsent.any(|(receiver, message, _)| receiver == to && is_awaited(message))
+/// Whether the last step has put a message of this type on the link. It had none before, so its
+/// backlog need not be searched.
+fn has_sent<S: SystemUnderTest>(
+    world: &World<S>,
+    events: &[Event<S::Node>],
+    from: NodeId,
+    to: NodeId,
+    kind: &str,
+) -> bool {
+    events.iter().any(|event| match event {
+        Event::Sent(id) if id.from() == from && id.to() == to => world
+            .packet(*id)
+            .is_some_and(|packet| S::kind(&packet.message).eq_ignore_ascii_case(kind)),
+        _ => false,
+    })
 }
 
-/// The indices of the waiting actions, grouped by what they wait for.
+/// Whether a message of this type waits for its sender's disk. Behind a stalled disk the sends pile
+/// up, so this skips the first `searched` of them, and updates that number.
+fn has_queued<S: SystemUnderTest>(
+    world: &World<S>,
+    events: &[Event<S::Node>],
+    from: NodeId,
+    to: NodeId,
+    kind: &str,
+    searched: &mut usize,
+) -> bool {
+    let Some(sender) = world.host(from) else { return false };
+    let count = usize::try_from(sender.pending_send_count()).expect("they are all in memory");
+    // Once some have left the queue, the others have new places in it.
+    if count < *searched || events.iter().any(|event| matches!(event, Event::Synced { .. })) {
+        *searched = 0;
+    }
+    let mut new_sends = sender.pending_sends_from(std::mem::replace(searched, count));
+    new_sends
+        .any(|(receiver, message, _)| receiver == to && S::kind(message).eq_ignore_ascii_case(kind))
+}
+
+/// The waiting actions, grouped by what they wait for.
 #[derive(Clone, Default)]
 pub(crate) struct WaitingActions {
-    groups: Vec<(Awaited, Vec<usize>)>,
+    groups: Vec<Group>,
 }
 
 impl WaitingActions {
     pub(crate) fn insert(&mut self, action: usize, awaited: Awaited) {
-        match self.groups.iter_mut().find(|(other, _)| *other == awaited) {
-            Some((_, actions)) => actions.push(action),
-            None => self.groups.push((awaited, vec![action])),
+        match self.groups.iter_mut().find(|group| group.awaited == awaited) {
+            Some(group) => group.actions.push(action),
+            None => self.groups.push(Group { awaited, actions: vec![action], other_sends: 0 }),
         }
     }
 
-    /// Removes and returns the actions whose wait the last step may have ended.
+    /// Removes and returns the actions whose wait the step with these events may have ended.
     pub(crate) fn wake<S: SystemUnderTest>(
         &mut self,
         world: &World<S>,
         actor: Option<NodeId>,
+        events: &[Event<S::Node>],
     ) -> Vec<usize> {
         let mut woken = Vec::new();
-        self.groups.retain(|(awaited, actions)| {
-            let is_over = awaited.may_have_happened(world, actor);
+        self.groups.retain_mut(|group| {
+            let is_over = group.may_be_over(world, actor, events);
             if is_over {
-                woken.extend_from_slice(actions);
+                woken.extend_from_slice(&group.actions);
             }
             !is_over
         });

@@ -32,6 +32,7 @@ const PAXOS_CHECK_RATIO_MIN: f64 = 3.5;
 const WASM_CHECK_RATIO_MIN: f64 = 2.0;
 /// The most that a run ten times as long may cost.
 const GROWTH_MAX: f64 = 12.0;
+const SECOND_US: u64 = 1_000_000;
 
 type Outcome = Result<(), String>;
 
@@ -48,6 +49,7 @@ pub(crate) fn print_all(scale: Scale) -> Outcome {
     server_scaling(scale);
     length_scaling(&long_run);
     restart_scaling(scale);
+    waiting_drop_scaling(scale);
     histories(scale);
     model_checks(scale);
     model_check_in_wasm(scale, &mut wasm)?;
@@ -247,31 +249,56 @@ fn length_scaling(long_run: &LongRun) {
 /// Without snapshots or checkpoints each restart replays the whole log, so no limit applies.
 fn restart_scaling(scale: Scale) {
     for (system, setting) in [("raft", "snapshot-count"), ("multipaxos", "checkpoint")] {
-        let round = |_| {
-            let short = seconds_with_restarts(system, setting, 180);
-            seconds_with_restarts(system, setting, 1_800) / short
-        };
-        let growth = median(&(0..scale.rounds).map(round).collect::<Vec<f64>>());
-        let name = format!("a run of `{system}` with `{setting}` and restarts that is 10x as long");
-        print_row(&name, "12x", &format!("time {growth:.1}x"), Some(growth <= GROWTH_MAX));
+        let name = format!("a run of `{system}` with `{setting}` and restarts");
+        print_growth(&name, &with_restarts(system, setting), 180, scale);
     }
 }
 
-/// The CPU time of a run with traffic, in which s2 restarts every 10 s and `setting` is 100.
-fn seconds_with_restarts(system: &str, setting: &str, seconds: u64) -> f64 {
-    const SECOND_US: u64 = 1_000_000;
+/// A `drop` waits for a message that is never sent, while others pile up on its link or before it.
+fn waiting_drop_scaling(scale: Scale) {
+    for (backlog, fault, waiting) in [
+        ("on a link", "clog s2", "drop s5>s2 snapshot"),
+        ("at a disk", "stall s2", "drop s2>s5 snapshot"),
+    ] {
+        let mut run = SavedRun::new("raft");
+        run.script.push(Action::new(Trigger::At(500_000), fault, ""));
+        run.script.push(Action::new(Trigger::At(600_000), waiting, ""));
+        let name = format!("a run with a waiting `drop` behind a backlog {backlog}");
+        print_growth(&name, &run, 30, scale);
+    }
+}
+
+/// A run with traffic, in which s2 restarts every 10 s and `setting` is 100.
+fn with_restarts(system: &str, setting: &str) -> SavedRun {
     let mut run = SavedRun::new(system);
     run.seed = SEED;
     run.config.push(Setting { key: setting.into(), value: "100".into() });
-    for second in (5..seconds).step_by(10) {
+    for second in (5..1_800).step_by(10) {
         run.script.push(Action::new(Trigger::At(second * SECOND_US), "crash s2", ""));
         run.script.push(Action::new(Trigger::At((second + 1) * SECOND_US), "restart s2", ""));
     }
-    let mut sim = catalog::open(&run).expect("the run is valid");
-    thread_cpu_seconds(|| {
-        let progress = sim.advance(seconds * SECOND_US, u32::MAX);
-        assert!(progress.stop == StopReason::Reached, "the run violates no invariant");
-    })
+    run
+}
+
+/// Compares the CPU time of ten times as many simulated seconds with that of `seconds`.
+fn print_growth(name: &str, run: &SavedRun, seconds: u64, scale: Scale) {
+    let cpu_seconds = |length_us: u64| {
+        // A cost that grows with the script must show, so the short run gets a short script.
+        let mut run = run.clone();
+        run.script.retain(|action| matches!(action.trigger, Trigger::At(us) if us < length_us));
+        let mut sim = catalog::open(&run).expect("the run is valid");
+        thread_cpu_seconds(|| {
+            let progress = sim.advance(length_us, u32::MAX);
+            assert!(progress.stop == StopReason::Reached, "the run violates no invariant");
+        })
+    };
+    let round = |_| {
+        let short = cpu_seconds(seconds * SECOND_US);
+        cpu_seconds(10 * seconds * SECOND_US) / short
+    };
+    let growth = median(&(0..scale.rounds).map(round).collect::<Vec<f64>>());
+    let name = format!("{name} that is 10x as long");
+    print_row(&name, "12x", &format!("time {growth:.1}x"), Some(growth <= GROWTH_MAX));
 }
 
 fn histories(scale: Scale) {
