@@ -14,6 +14,7 @@ fn main() -> io::Result<()> {
         println!("cargo::rerun-if-changed={folder}");
     }
     let out = PathBuf::from(env::var_os("OUT_DIR").expect("cargo sets it"));
+    write_retired(&out)?;
     let mut plain = String::new();
     for deck in entries(Path::new(DECKS))? {
         plain += &deck_entry(&name(&deck.with_extension("")), &deck)?;
@@ -35,15 +36,24 @@ fn main() -> io::Result<()> {
     fs::write(out.join("lesson_code.rs"), format!("&[{others}]"))
 }
 
-/// A `DeckFiles` with this deck and its retired slides, as an element of a Rust array.
-fn deck_entry(name: &str, path: &Path) -> io::Result<String> {
-    let mut text = deck_text(path)?;
-    let deck_len = text.len();
-    let retired = Path::new(RETIRED).join(format!("{name}.toml"));
-    if retired.exists() {
-        text += &deck_text(&retired)?;
+/// Writes the files of the retired slides, and apart from them their ids, which the page needs earlier.
+fn write_retired(out: &Path) -> io::Result<()> {
+    let mut files = String::new();
+    let mut ids = String::new();
+    for file in entries(Path::new(RETIRED))? {
+        let deck = name(&file.with_extension(""));
+        files += &deck_entry(&deck, &file)?;
+        for id in deck_text(&file)?.lines().filter_map(|line| line.strip_prefix("id = ")) {
+            writeln!(ids, "({deck:?}, {id}),").expect("a string can grow");
+        }
     }
-    Ok(format!("DeckFiles {{ name: {name:?}, text: {text:?}, deck_len: {deck_len:#x} }},\n"))
+    fs::write(out.join("retired.rs"), format!("&[{files}]"))?;
+    fs::write(out.join("retired_ids.rs"), format!("&[{ids}]"))
+}
+
+/// A `DeckFile`, as an element of a Rust array.
+fn deck_entry(name: &str, path: &Path) -> io::Result<String> {
+    Ok(format!("DeckFile {{ name: {name:?}, text: {:?} }},\n", deck_text(path)?))
 }
 
 /// The file of a deck. The built-in decks write their prose between triple quotes, from a new line on.

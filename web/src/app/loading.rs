@@ -74,7 +74,7 @@ fn plan_launch() -> (Launch, Vec<Download>) {
     if launch.needs_controls() && !has_loaded(Download::Controls) {
         missing.push(Download::Controls);
     }
-    missing.extend(missing_for_talk(launch.destination.as_ref()));
+    missing.extend(missing_tools(launch.destination.as_ref()));
     (launch, missing)
 }
 
@@ -192,7 +192,7 @@ fn missing_after_player(msg: &Msg, workspace: &Workspace) -> Vec<Download> {
         missing.push(Download::Controls);
     }
     if matches!(msg, Msg::Navigated) {
-        missing.extend(missing_for_talk(history::destination().as_ref()));
+        missing.extend(missing_tools(history::destination().as_ref()));
     }
     let (Msg::Intent(intent) | Msg::PaneIntent(_, intent)) = msg else { return missing };
     if needs_engine(intent) {
@@ -205,10 +205,10 @@ fn missing_after_player(msg: &Msg, workspace: &Workspace) -> Vec<Download> {
     missing
 }
 
-/// What is still needed to keep the user's talk up to date, if an entry shows some of it.
-fn missing_for_talk(destination: Option<&Destination>) -> Vec<Download> {
+/// The tools and the controls that they use, if a destination needs them and they have not loaded.
+fn missing_tools(destination: Option<&Destination>) -> Vec<Download> {
     let mut missing = Vec::new();
-    if destination.is_some_and(Destination::has_own_talk) {
+    if destination.is_some_and(Destination::needs_tools) {
         missing.extend([Download::Controls, Download::Tools]);
     }
     missing.retain(|download| !has_loaded(*download));

@@ -49,9 +49,14 @@ impl Destination {
         }
     }
 
-    /// Whether it shows some of the user's talk, which the part `tools` keeps up to date.
-    pub(crate) const fn has_own_talk(&self) -> bool {
+    /// Whether it shows some of the user's talk.
+    const fn has_own_talk(&self) -> bool {
         matches!(self, Self::Entry(entry) if entry.has_own_talk())
+    }
+
+    /// Whether it needs the part `tools`, which keeps that talk up to date and has the retired slides.
+    pub(crate) fn needs_tools(&self) -> bool {
+        self.has_own_talk() || self.links().into_iter().any(Link::needs_tools)
     }
 
     /// The systems that are needed to open it.

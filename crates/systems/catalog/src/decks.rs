@@ -44,14 +44,18 @@ impl BuiltIn {
     /// The TOML source. It is empty until the page has loaded its controls, or for a deck with code
     /// the workbench.
     pub fn toml(&self) -> &'static str {
-        self.texts().0
+        self.text_in(if self.has_code { files_with_code() } else { files_without_code() })
     }
 
-    /// The source of the deck, and that of its retired slides.
-    fn texts(&self) -> (&'static str, &'static str) {
-        let all = if self.has_code { files_with_code() } else { files_without_code() };
-        let own = all.unwrap_or_default().iter().find(|files| files.name == self.name);
-        own.map(|files| files.text.split_at(files.deck_len)).unwrap_or_default()
+    /// The text of its own file among these, which are `None` until their part has loaded.
+    fn text_in(&self, files: Option<&'static [DeckFile]>) -> &'static str {
+        let own = files.unwrap_or_default().iter().find(|file| file.name == self.name);
+        own.map_or("", |file| file.text)
+    }
+
+    /// Whether the slide with this id has left the lesson. The page gets it with its part `tools`.
+    pub(crate) fn has_retired(&self, id: &str) -> bool {
+        retired::IDS.iter().any(|(deck, own)| *deck == self.name && own.eq_ignore_ascii_case(id))
     }
 
     pub(crate) fn has_loaded(&self) -> bool {
@@ -98,27 +102,25 @@ impl BuiltIn {
     }
 }
 
-/// The file of a built-in deck and that of its retired slides, as `build.rs` writes them.
-struct DeckFiles {
+/// The file of a built-in deck or of its retired slides, as `build.rs` writes it.
+struct DeckFile {
     name: &'static str,
-    /// Both in one text. A retired slide resembles a current one, which gzip finds only nearby.
     text: &'static str,
-    deck_len: usize,
 }
 
-fn files_without_code() -> Option<&'static [DeckFiles]> {
+fn files_without_code() -> Option<&'static [DeckFile]> {
     system_api::in_part!(
         controls,
-        fn deck_files() -> &'static [DeckFiles] {
+        fn deck_files() -> &'static [DeckFile] {
             include!(concat!(env!("OUT_DIR"), "/decks.rs"))
         }
     )
 }
 
-fn files_with_code() -> Option<&'static [DeckFiles]> {
+fn files_with_code() -> Option<&'static [DeckFile]> {
     system_api::in_part!(
         javascript,
-        fn lesson_decks() -> &'static [DeckFiles] {
+        fn lesson_decks() -> &'static [DeckFile] {
             include!(concat!(env!("OUT_DIR"), "/lesson_decks.rs"))
         }
     )

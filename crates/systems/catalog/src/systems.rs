@@ -2,7 +2,8 @@
 //!
 //! With the feature `split`, the code and the scenarios of every system but the first are in a
 //! [part](system_api::in_part). A [`Listing`] is there from the start, and its
-//! [`SystemEntry`] once its part has loaded. In any other build, all entries are always there.
+//! [`SystemEntry`] once its part has loaded. The first system gets its scenarios with the part
+//! `player`, which every link needs. In any other build, all entries are always there.
 
 use system_api::SystemEntry;
 
@@ -53,8 +54,9 @@ macro_rules! slugs {
 
 macro_rules! systems {
     ($first:ident, $($model:ident in $part:ident),* $(,)?) => {
-        /// The system with which the page opens.
-        pub static DEFAULT_SYSTEM: SystemEntry = strip_tools(&$first::ENTRY);
+        /// The system with which the page opens, without its scenarios: the home page plays none.
+        pub static DEFAULT_SYSTEM: SystemEntry =
+            SystemEntry { scenarios: &[], ..strip_tools(&$first::ENTRY) };
 
         /// Every system, in the order of the page. Code of the page must use [`LISTINGS`] or
         /// [`loaded_systems`] instead, because this list links all parts into the main module.
@@ -63,7 +65,11 @@ macro_rules! systems {
 
         /// Every system, whether it has loaded or not, in the order of the page.
         pub static LISTINGS: &[Listing] = &[
-            Listing::new($first::ENTRY, slugs!($first), None, || Some(&DEFAULT_SYSTEM)),
+            Listing::new($first::ENTRY, slugs!($first), None, || {
+                static ENTRY: SystemEntry = strip_tools(&$first::ENTRY);
+                let whole = system_api::in_part!(player, fn $first() -> &'static SystemEntry { &ENTRY });
+                Some(whole.unwrap_or(&DEFAULT_SYSTEM))
+            }),
             $(Listing::new($model::ENTRY, slugs!($model), Some(stringify!($part)), || {
                 static ENTRY: SystemEntry = strip_tools(&$model::ENTRY);
                 system_api::in_part!($part, fn $model() -> &'static SystemEntry { &ENTRY })

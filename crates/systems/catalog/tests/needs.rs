@@ -73,6 +73,19 @@ fn config_file_of_one_line_needs_every_system() {
 }
 
 #[test]
+fn only_retired_slides_need_the_tools() {
+    let lesson = synod_catalog::decks::built_in("raft").unwrap();
+    let current = lesson.deck().ids();
+    let all = lesson.deck_with_retired().ids();
+    assert!(current.len() < all.len());
+    for id in all {
+        let link = Link::parse(&format!("#deck=raft&slide={}", id.to_uppercase()));
+        assert_eq!(link.needs_tools(), !current.contains(&id), "{id}");
+    }
+    assert!(!Link::parse("#deck=raft").needs_tools());
+}
+
+#[test]
 fn exercise_needs_user_node() {
     for text in ["#exercise=raft/election", "exercise = 1\ntitle = \"Mine\""] {
         assert_eq!(names(text), [user_node::NAME], "{text}");

@@ -7,8 +7,21 @@
 
 use run_format::deck::{self, Deck, Slide};
 
-use super::BuiltIn;
+use super::{BuiltIn, DeckFile};
 use crate::lessons;
+
+/// The deck and the id of each retired slide.
+pub(super) const IDS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/retired_ids.rs"));
+
+/// Only old links need these, so the page fetches them late.
+fn files() -> Option<&'static [DeckFile]> {
+    system_api::in_part!(
+        tools,
+        fn retired_slides() -> &'static [DeckFile] {
+            include!(concat!(env!("OUT_DIR"), "/retired.rs"))
+        }
+    )
+}
 
 /// A slide that has left its deck.
 struct Retired {
@@ -19,12 +32,12 @@ struct Retired {
 
 /// Puts the slide with this id back into the deck of a lesson, if it has left that deck.
 pub(super) fn restore(lesson: &BuiltIn, id: &str, deck: &mut Deck) {
-    let has_id = |slide: &Slide| slide.id.eq_ignore_ascii_case(id);
     // Most links name a current slide, and need not wait for another file to be parsed.
-    if deck.slides.iter().any(has_id) {
+    if !lesson.has_retired(id) {
         return;
     }
-    if let Some(retired) = read(lesson).into_iter().find(|retired| has_id(&retired.slide)) {
+    let has_id = |retired: &Retired| retired.slide.id.eq_ignore_ascii_case(id);
+    if let Some(retired) = read(lesson).into_iter().find(has_id) {
         insert(retired, deck);
     }
 }
@@ -44,7 +57,7 @@ fn insert(Retired { slide, before }: Retired, deck: &mut Deck) {
 }
 
 fn read(lesson: &BuiltIn) -> Vec<Retired> {
-    let (_, text) = lesson.texts();
+    let text = lesson.text_in(files());
     if text.is_empty() {
         return Vec::new();
     }

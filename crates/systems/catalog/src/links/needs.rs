@@ -43,9 +43,17 @@ impl Link {
         }
     }
 
-    /// Whether the page needs its part `tools`, which recognises the configuration file of a server.
-    pub const fn needs_tools(&self) -> bool {
-        matches!(&self.content, LinkContent::Unreadable(text) if text.file.is_some())
+    /// Whether the page needs its part `tools`, which has the retired slides and recognises the
+    /// configuration file of a server.
+    pub fn needs_tools(&self) -> bool {
+        match &self.content {
+            LinkContent::Unreadable(text) => text.file.is_some(),
+            LinkContent::Deck(deck) => match (&deck.source, deck.place.slide_id()) {
+                (Ok(DeckSource::BuiltIn(built_in)), Some(id)) => built_in.has_retired(id),
+                _ => false,
+            },
+            _ => false,
+        }
     }
 
     /// Whether the page needs its part `controls` to show this. Only a single run that follows its
