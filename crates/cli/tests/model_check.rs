@@ -132,6 +132,43 @@ fn warns_about_model_limits() {
 }
 
 #[test]
+fn reports_expected_violations() {
+    let disjoint = ["--servers", "2", "--set", "phase1-quorum=1", "--set", "phase2-quorum=1"];
+    let options = [&disjoint[..], &["--max-depth", "11"]].concat();
+    let text = model_check("paxos", &options).assert_status(0);
+    text.assert_starts_with("Paxos: no unexpected violation in ");
+    text.assert_prints("The first violates “Agreement”: Two values are chosen");
+    text.assert_prints("can be disjoint.");
+    synod(&["run", link_in(&text.stdout)], "").assert_prints("\nAgreement at ");
+
+    let json = model_check("paxos", &[&options[..], &["--json"]].concat()).json();
+    assert!(json["counterexample"].is_null());
+    assert!(json["expected_violations"]["count"].as_u64().unwrap() > 1);
+    assert_eq!(json["expected_violations"]["first"]["steps"].as_array().unwrap().len(), 10);
+
+    let majorities = model_check("paxos", &["--servers", "2", "--max-depth", "11", "--json"]);
+    assert!(majorities.json()["expected_violations"].is_null());
+}
+
+#[test]
+fn missed_bug_comes_first() {
+    let check = |args: &[&str]| model_check("raft", &[args, &["--max-states", "20"]].concat());
+    for (args, reason) in [
+        (["--bug", "longer-log-only"], "it needs a longer run"),
+        (["--set", "bug=old-term-commit"], "it needs a longer run"),
+        (["--bug", "vote-not-durable"], "it lies beyond this search"),
+        (["--bug", "fixed-timeout"], "it stalls the cluster"),
+    ] {
+        let output = check(&args).assert_status(0);
+        let first_line = output.stdout.lines().next().unwrap();
+        assert!(first_line.contains(&format!("is real, but was not found: {reason}")), "{args:?}");
+    }
+    let missed = &check(&["--bug", "old-term-commit", "--json"]).json()["missed_bug"];
+    assert_eq!(missed["example"], "old-term-entry-broken");
+    assert!(check(&["--json"]).json()["missed_bug"].is_null());
+}
+
+#[test]
 fn parses_disk_mode() {
     let check = |disks| model_check("paxos", &["--max-states", "100", "--disks", disks]);
     check("Fast").assert_prints("0 duplicates, fast disks, “c1");

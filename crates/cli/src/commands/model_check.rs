@@ -3,12 +3,14 @@
 use std::ffi::OsString;
 use std::io::{self, Write};
 
+use catalog::model_check::{ViolatingRun, describe_expected, describe_missed_bug};
 use run_format::alias::{standard_invariant, standard_key};
 use run_format::{SavedRun, Setting};
 use serde_json::json;
 use system_api::SystemEntry;
 use verify::model_check::{
-    Bounds, CheckOutcome, CheckProgress, Counterexample, Disks, ModelChecker, Timeouts,
+    Bounds, CheckOutcome, CheckProgress, Counterexample, Disks, ExpectedViolations, Exploration,
+    ModelChecker, Timeouts,
 };
 use view_model::Bug;
 
@@ -132,6 +134,8 @@ impl Options {
         };
         // Reports invalid settings before the check starts.
         (checker.start)(&run, &bounds).map_err(|error| invalid(error.to_string()))?;
+        // `--set` can inject a bug too, or replace it.
+        let bug = injected_bug(&run).and_then(|name| values::find_bug(entry, name).ok());
         Ok(ModelCheck { entry, bug, checker, run, bounds })
     }
 
@@ -150,9 +154,13 @@ impl Options {
                  --servers, --set or --bug"
                 .to_owned());
         }
-        let bug = start.config.iter().rev().find(|setting| setting.key == run_format::BUG_KEY);
-        Ok(bug.map(|setting| &*setting.value).filter(|name| *name != "none"))
+        Ok(injected_bug(start))
     }
+}
+
+fn injected_bug(run: &SavedRun) -> Option<&str> {
+    let bug = run.config.iter().rfind(|setting| setting.key == run_format::BUG_KEY);
+    bug.map(|setting| &*setting.value).filter(|name| *name != "none")
 }
 
 fn read_count(text: &str) -> Result<u8, String> {
@@ -215,19 +223,19 @@ pub(crate) fn check(options: &Options, out: &mut dyn Write) -> Result<u8, Failur
     let status =
         if stopped_at.is_some() { 2 } else { u8::from(explorer.counterexample().is_some()) };
     if options.json {
-        output::json(&result_json(model_check, &progress, explorer.counterexample()), out)?;
+        output::json(&result_json(model_check, &progress, &explorer), out)?;
         return Ok(status);
     }
     match explorer.counterexample() {
         None => {
-            writeln!(out, "{}: {}", entry.title, describe_no_violation(&progress, stopped_at))?;
-            if let Some(bug) = bug.filter(|bug| !bug.found_by_model_check) {
-                writeln!(
-                    out,
-                    "This bug needs a longer run than a model check usually reaches. Fuzzing \
-                     finds it: synod fuzz {} --bug {} --seeds 0..20000",
-                    entry.name, bug.name
-                )?;
+            if let Some(bug) = bug {
+                write_missed_bug(entry, bug, out)?;
+            }
+            let expected = explorer.expected_violations();
+            let none = if expected.is_some() { "no unexpected violation" } else { "no violation" };
+            writeln!(out, "{}: {none} {}", entry.title, describe_extent(&progress, stopped_at))?;
+            if let Some(expected) = expected {
+                write_expected(entry, expected, out)?;
             }
         }
         Some(found) => write_counterexample(entry, *bug, found, out)?,
@@ -243,14 +251,28 @@ pub(crate) fn check(options: &Options, out: &mut dyn Write) -> Result<u8, Failur
     Ok(status)
 }
 
+fn counterexample_json(found: &Counterexample) -> serde_json::Value {
+    let Counterexample { invariant, message, run, .. } = found;
+    let steps: Vec<&str> = run.interventions.iter().map(|step| step.command.as_str()).collect();
+    json!({ "invariant": invariant, "evidence": message, "steps": steps, "link": source::link(run) })
+}
+
 fn result_json(
     model_check: &ModelCheck,
     progress: &CheckProgress,
-    found: Option<&Counterexample>,
+    explorer: &Exploration,
 ) -> serde_json::Value {
-    let counterexample = found.map(|Counterexample { invariant, message, run }| {
-        let steps: Vec<&str> = run.interventions.iter().map(|it| it.command.as_str()).collect();
-        json!({ "invariant": invariant, "evidence": message, "steps": steps, "link": source::link(run) })
+    let counterexample = explorer.counterexample().map(counterexample_json);
+    let expected = explorer.expected_violations().map(|ExpectedViolations { count, first }| {
+        json!({
+            "count": count,
+            "broken_assumption": first.broken_assumption,
+            "first": counterexample_json(first),
+        })
+    });
+    let missed_bug = model_check.bug.filter(|_| counterexample.is_none()).map(|bug| {
+        let example = catalog::bug_example(model_check.entry, bug);
+        json!({ "name": bug.name, "example": example.map(|scenario| scenario.slug) })
     });
     let result = match progress.end {
         Some(CheckOutcome::Violation) => "violation",
@@ -267,29 +289,53 @@ fn result_json(
         "steps": progress.steps,
         "depth": progress.depth,
         "counterexample": counterexample,
+        "expected_violations": expected,
+        "missed_bug": missed_bug,
     })
 }
 
-/// The result of a check without a violation. It claims no more than the bounds allow.
-fn describe_no_violation(progress: &CheckProgress, stopped_at: Option<MemoryLimit>) -> String {
+fn write_missed_bug(entry: &SystemEntry, bug: &Bug, out: &mut dyn Write) -> io::Result<()> {
+    writeln!(out, "{}", describe_missed_bug(bug))?;
+    if let Some(example) = catalog::bug_example(entry, bug) {
+        writeln!(out, "Its example shows it: synod run {}", example.slug)?;
+    }
+    writeln!(
+        out,
+        "Fuzzing finds it: synod fuzz {} --bug {} --seeds 0..20000\n",
+        entry.name, bug.name
+    )
+}
+
+fn write_expected(
+    entry: &SystemEntry,
+    ExpectedViolations { count, first }: &ExpectedViolations,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    writeln!(out, "{}", describe_expected(*count, &ViolatingRun::of(first)))?;
+    let title = format!("{}: {}", entry.title, first.invariant);
+    write_steps(&SavedRun { title, ..first.run.clone() }, out)
+}
+
+/// How far a check without a finding has got. It claims no more than the bounds allow.
+fn describe_extent(progress: &CheckProgress, stopped_at: Option<MemoryLimit>) -> String {
     let CheckProgress { states, depth, frontier, end, .. } = progress;
     if let Some(limit) = stopped_at {
         return format!(
-            "no violation in {states} states, up to the {limit} memory limit; {frontier} states \
+            "in {states} states, up to the {limit} memory limit; {frontier} states \
              were not expanded. Raise the limit with --max-memory."
         );
     }
     match end {
         Some(CheckOutcome::DepthLimit) => format!(
-            "no violation in {states} states, up to the depth limit of {depth} steps; {frontier} \
+            "in {states} states, up to the depth limit of {depth} steps; {frontier} \
              states were not expanded."
         ),
         Some(CheckOutcome::StateLimit) => format!(
-            "no violation in {states} states, up to the state limit; {frontier} states were not \
+            "in {states} states, up to the state limit; {frontier} states were not \
              expanded."
         ),
         Some(CheckOutcome::Complete | CheckOutcome::Violation) | None => format!(
-            "no violation in {states} states, which are all reachable states within the bounds; \
+            "in {states} states, which are all reachable states within the bounds; \
              the maximum depth is {depth} steps."
         ),
     }
@@ -328,7 +374,7 @@ fn write_counterexample(
     found: &Counterexample,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let Counterexample { invariant, message, run } = found;
+    let Counterexample { invariant, message, run, .. } = found;
     let subject = bug.map_or(entry.title, |bug| bug.label);
     let run = SavedRun { title: format!("{subject}: {invariant}"), ..run.clone() };
     let count = run.interventions.len();

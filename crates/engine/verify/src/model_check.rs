@@ -94,7 +94,7 @@ pub struct CheckProgress {
 /// Why a model check ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CheckOutcome {
-    /// Every state within the bounds was visited, and none violates a property.
+    /// Every state within the bounds was visited, and none violates a property unexpectedly.
     Complete,
     /// A violation was found.
     Violation,
@@ -111,8 +111,19 @@ pub struct Counterexample {
     pub invariant: &'static str,
     /// A description of the violation.
     pub message: String,
+    /// How the run breaks an assumption of that property, if it does. The violation is then expected.
+    pub broken_assumption: Option<String>,
     /// The run: its clock is stopped, and its interventions are the steps.
     pub run: SavedRun,
+}
+
+/// The violations that are no findings, because their runs break an assumption.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ExpectedViolations {
+    /// The number of steps of the search that had one.
+    pub count: u64,
+    /// The first of them, which is one of the shortest.
+    pub first: Counterexample,
 }
 
 /// The model checking functions of a system.

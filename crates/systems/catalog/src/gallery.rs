@@ -71,6 +71,13 @@ pub fn gallery(entry: &SystemEntry) -> Vec<Card> {
     entry.scenarios.iter().map(card).collect()
 }
 
+/// The first scenario of a system in which this bug is injected.
+pub fn bug_example(entry: &SystemEntry, bug: &Bug) -> Option<&'static Scenario> {
+    // The text search avoids parsing every file.
+    let mut candidates = entry.scenarios.iter().filter(|scenario| scenario.toml.contains(bug.name));
+    candidates.find(|scenario| card(scenario).bug == Some(bug))
+}
+
 /// The card of a slide that has a run. A custom run is shown at its first timed pause point.
 pub fn slide_card(slide: &Slide) -> Option<Card> {
     if let Content::Scenario(named) = &slide.content {

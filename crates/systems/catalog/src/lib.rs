@@ -28,7 +28,7 @@ pub use config_file::ReadError;
 pub use counterpart::{Counterpart, counterpart, names_message, without_target};
 pub use differences::differences;
 pub use exercises;
-pub use gallery::{COMPARISONS, Card, comparisons, gallery, slide_card, thumbnail};
+pub use gallery::{COMPARISONS, Card, bug_example, comparisons, gallery, slide_card, thumbnail};
 use playback::Simulation;
 use run_format::SavedRun;
 use scene::Window;

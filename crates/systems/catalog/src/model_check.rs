@@ -1,11 +1,15 @@
-//! A model check that runs in slices, so that the page's worker can report its progress.
+//! A model check that runs in slices, so that the page's worker can report its progress, and the
+//! wording of what a check has missed, which the command shares.
 
 use run_format::{ClockMode, Expect, Intervention, SavedRun, Setting};
 use serde::{Deserialize, Serialize};
 use system_api::{Cluster, SystemRef};
+use verify::fuzz::PROGRESS;
 use verify::model_check::{
-    self, Bounds, CheckOutcome, CheckProgress, Disks, Exploration, ModelCheckable, Timeouts,
+    self, Bounds, CheckOutcome, CheckProgress, Counterexample, Disks, Exploration, ModelCheckable,
+    Timeouts,
 };
+use view_model::Bug;
 
 use crate::settings::{set, size_key};
 
@@ -39,6 +43,8 @@ pub struct ModelCheckProgress {
     pub depth: u32,
     /// The average rate since the start.
     pub states_per_second: u64,
+    /// The number of expected violations that the search has passed over, and the first of them.
+    pub expected: Option<(u64, ViolatingRun)>,
     /// `None` while the check is running.
     pub verdict: Option<Verdict>,
 }
@@ -46,7 +52,7 @@ pub struct ModelCheckProgress {
 /// The result of a model check.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Verdict {
-    /// No state within the bounds violates an invariant.
+    /// No state within the bounds violates an invariant unexpectedly.
     Complete,
     /// The state or depth limit was reached without a violation.
     LimitReached,
@@ -61,6 +67,8 @@ pub struct ViolatingRun {
     pub invariant: String,
     /// A description of the violation.
     pub evidence: String,
+    /// How the run breaks an assumption of that invariant, if it does.
+    pub broken_assumption: Option<String>,
     /// The key and value of each setting.
     pub settings: Vec<(String, String)>,
     /// Each step: its time in microseconds, its index within that instant, and its command.
@@ -68,9 +76,24 @@ pub struct ViolatingRun {
 }
 
 impl ViolatingRun {
+    /// Copies a counterexample.
+    pub fn of(counterexample: &Counterexample) -> Self {
+        let SavedRun { config, interventions, .. } = counterexample.run.clone();
+        Self {
+            invariant: counterexample.invariant.to_owned(),
+            evidence: counterexample.message.clone(),
+            broken_assumption: counterexample.broken_assumption.clone(),
+            settings: config.into_iter().map(|setting| (setting.key, setting.value)).collect(),
+            steps: interventions
+                .into_iter()
+                .map(|step| (step.at_us, step.nth, step.command))
+                .collect(),
+        }
+    }
+
     /// The run with a stopped clock, in the system with this name.
     pub fn run(&self, system: &str) -> SavedRun {
-        let Self { invariant, evidence, settings, steps } = self.clone();
+        let Self { invariant, evidence, settings, steps, .. } = self.clone();
         let step = |(at_us, nth, command)| Intervention { at_us, nth, command };
         SavedRun {
             title: format!("Counterexample to {invariant}"),
@@ -106,22 +129,43 @@ impl ModelCheck {
         let verdict = end.map(|end| match end {
             CheckOutcome::Complete => Verdict::Complete,
             CheckOutcome::StateLimit | CheckOutcome::DepthLimit => Verdict::LimitReached,
-            CheckOutcome::Violation => Verdict::Violated(self.counterexample()),
+            CheckOutcome::Violation => {
+                let found = self.0.counterexample().expect("the check ended with a violation");
+                Verdict::Violated(ViolatingRun::of(found))
+            }
         });
+        let expected = self.0.expected_violations();
+        let expected = expected.map(|expected| (expected.count, ViolatingRun::of(&expected.first)));
         let states_per_second = states * 1_000 / elapsed_ms().max(1);
-        ModelCheckProgress { states, frontier, depth, states_per_second, verdict }
+        ModelCheckProgress { states, frontier, depth, states_per_second, expected, verdict }
     }
+}
 
-    fn counterexample(&self) -> ViolatingRun {
-        let counterexample = self.0.counterexample().expect("the check ended with a violation");
-        let SavedRun { config, interventions, .. } = &counterexample.run;
-        ViolatingRun {
-            invariant: counterexample.invariant.to_owned(),
-            evidence: counterexample.message.clone(),
-            settings: config.iter().map(|it| (it.key.clone(), it.value.clone())).collect(),
-            steps: interventions.iter().map(|it| (it.at_us, it.nth, it.command.clone())).collect(),
-        }
-    }
+/// What to say first if a check with this bug has found nothing, so that nobody takes the bug for
+/// harmless.
+pub fn describe_missed_bug(bug: &Bug) -> String {
+    let reason = if bug.violates == [PROGRESS] {
+        "it stalls the cluster, and a model check does not look for stalls"
+    } else if bug.found_by_model_check {
+        "it lies beyond this search. With the default options, a model check finds it"
+    } else {
+        "it needs a longer run than this search has reached"
+    };
+    format!("The bug “{}” is real, but was not found: {reason}.", bug.label)
+}
+
+/// Counts the expected violations of a check, and describes the first.
+pub fn describe_expected(count: u64, first: &ViolatingRun) -> String {
+    let ViolatingRun { invariant, evidence, broken_assumption, .. } = first;
+    let passed_over = match count {
+        1 => "1 step with an expected violation. It violates".to_owned(),
+        _ => format!("{count} steps with an expected violation. The first violates"),
+    };
+    let assumption = broken_assumption.as_deref().unwrap_or_default().trim_end_matches('.');
+    format!(
+        "The search passed over {passed_over} “{invariant}”: {evidence}. The run breaks an \
+         assumption: {assumption}."
+    )
 }
 
 impl ModelCheckRequest {

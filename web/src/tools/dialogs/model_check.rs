@@ -1,14 +1,16 @@
 //! The dialog "Model check": a worker explores every state within bounds for a violation.
 
 use catalog::job::{JobProgress, Request};
-use catalog::model_check::{ModelCheckProgress, ModelCheckRequest, Verdict};
+use catalog::model_check::{
+    ModelCheckProgress, ModelCheckRequest, Verdict, describe_expected, describe_missed_bug,
+};
 use view_model::{Bug, Frame};
 use yew::{Callback, Html, SubmitEvent, html};
 
 use crate::pane::run::{Origin, Run, System};
 use crate::ports::events::value_of;
 use crate::ui::effect::{Effect, Effects, JobKind};
-use crate::ui::intent::{Intent, ToolAction, ToolIntent};
+use crate::ui::intent::{Intent, RunIntent, ToolAction, ToolIntent};
 use crate::ui::widgets::{button, field};
 use crate::workspace::Workspace;
 
@@ -31,18 +33,56 @@ pub(crate) enum ModelCheckState {
     Started {
         /// A description of the bounds.
         bounds: String,
+        injected: Option<InjectedBug>,
         /// `None` until the worker's first report.
         progress: Option<ModelCheckProgress>,
         is_running: bool,
     },
 }
 
+/// The bug of a model check, and where to see it if the check does not find it.
+#[derive(Clone, Copy)]
+pub(crate) struct InjectedBug {
+    bug: &'static Bug,
+    /// The name of a scenario that shows it.
+    example: Option<&'static str>,
+}
+
+impl InjectedBug {
+    fn of(request: &ModelCheckRequest) -> Option<Self> {
+        let entry = catalog::find(&request.system)?;
+        let bug = entry.bugs.iter().find(|bug| bug.name == request.bug)?;
+        Some(Self { bug, example: catalog::bug_example(entry, bug).map(|scenario| scenario.slug) })
+    }
+
+    fn view_as_missed(self, intent: &Callback<Intent>) -> Html {
+        let example = self.example.map(|name| {
+            let onclick =
+                intent.reform(move |_| Intent::Run(RunIntent::Open(format!("#scenario={name}"))));
+            html! {
+                <p>
+                    <button type="button" class="button primary" {onclick}>
+                        { "Open its example" }
+                    </button>
+                </p>
+            }
+        });
+        html! {
+            <>
+                <p class="model-check-violation">{ describe_missed_bug(self.bug) }</p>
+                { example }
+            </>
+        }
+    }
+}
+
 impl ModelCheckState {
     /// Starts a model check, and cancels a running one.
     pub(crate) fn start(&mut self, request: ModelCheckRequest, fx: &mut Effects) {
         *self = request.describe_bounds().map_or_else(Self::Failed, |bounds| {
+            let injected = InjectedBug::of(&request);
             fx.push(Effect::StartJob(JobKind::ModelCheck, Request::ModelCheck(request)));
-            Self::Started { bounds, progress: None, is_running: true }
+            Self::Started { bounds, injected, progress: None, is_running: true }
         });
     }
 
@@ -67,10 +107,13 @@ impl ModelCheckState {
         }
     }
 
-    /// Opens the counterexample as a scenario with captions.
+    /// Opens the counterexample, or else the first expected violation, as a scenario with captions.
     pub(crate) fn open_counterexample(&self, workspace: &mut Workspace, fx: &mut Effects) {
         let Self::Started { progress: Some(progress), .. } = self else { return };
-        let Some(Verdict::Violated(counterexample)) = &progress.verdict else { return };
+        let counterexample = match (&progress.verdict, &progress.expected) {
+            (Some(Verdict::Violated(found)), _) | (_, Some((_, found))) => found,
+            _ => return,
+        };
         let result = Run::open(counterexample.run(workspace.pane().run.system.name), Origin::Page)
             .and_then(|run| {
                 playback::captioned_scenario(run.simulation.timeline()).map_err(|it| it.to_string())
@@ -132,41 +175,67 @@ impl ModelCheckState {
     }
 
     fn report(&self, intent: &Callback<Intent>) -> Option<Html> {
-        let (bounds, progress) = match self {
+        let (bounds, injected, progress) = match self {
             Self::Idle => return None,
             Self::Failed(error) => {
                 return Some(html! { <p class="dialog-notice" role="alert">{ error.clone() }</p> });
             }
-            Self::Started { bounds, progress, .. } => (bounds, progress.as_ref()),
+            Self::Started { bounds, injected, progress, .. } => {
+                (bounds, *injected, progress.as_ref())
+            }
         };
         let status = progress.map_or("Starting…".to_owned(), |progress| {
             let ModelCheckProgress { states, frontier, depth, states_per_second, .. } = progress;
             format!("{states} states found, {frontier} queued, depth {depth}, {states_per_second} states/s.")
         });
-        let no_violation = |prefix: &str, suffix: &str| {
-            let states = progress.map_or(0, |progress| progress.states);
-            html! { <p><b>{ format!("{prefix}No violation in {states} states.{suffix}") }</b></p> }
-        };
         let verdict = match progress.and_then(|progress| progress.verdict.as_ref()) {
-            Some(Verdict::Violated(it)) => html! {
+            Some(Verdict::Violated(found)) => html! {
                 <>
                     <p class="model-check-violation">
-                        { format!("{} is violated: {}.", it.invariant, it.evidence) }
+                        { format!("{} is violated: {}.", found.invariant, found.evidence) }
                     </p>
                     <p>{ button(ToolAction::OpenCounterexample, "primary", intent) }</p>
                 </>
             },
-            Some(Verdict::Complete) => {
-                no_violation("", " The search is complete within the bounds.")
-            }
-            Some(Verdict::LimitReached) => no_violation(
-                "",
-                " The search reached its state or depth limit, so it is incomplete.",
-            ),
             None if self.is_running() => Html::default(),
-            None => no_violation("Stopped. ", ""),
+            _ => nothing_found(injected, progress, intent),
         };
-        Some(html! { <><p class="hint">{ bounds }</p><p class="hint">{ status }</p>{ verdict }</> })
+        Some(html! { <>{ verdict }<p class="hint">{ bounds }</p><p class="hint">{ status }</p></> })
+    }
+}
+
+/// The result of a check that has ended or was stopped without a finding, with what it has missed.
+fn nothing_found(
+    injected: Option<InjectedBug>,
+    progress: Option<&ModelCheckProgress>,
+    intent: &Callback<Intent>,
+) -> Html {
+    let states = progress.map_or(0, |progress| progress.states);
+    let expected = progress.and_then(|progress| progress.expected.as_ref());
+    let none = if expected.is_some() { "No unexpected violation" } else { "No violation" };
+    let extent = match progress.and_then(|progress| progress.verdict.as_ref()) {
+        Some(Verdict::Complete) => {
+            format!("{none} in {states} states. The search is complete within the bounds.")
+        }
+        Some(_) => format!(
+            "{none} in {states} states. The search reached its state or depth limit, so it is \
+             incomplete."
+        ),
+        None => format!("Stopped. {none} in {states} states."),
+    };
+    html! {
+        <>
+            if let Some(injected) = injected {
+                { injected.view_as_missed(intent) }
+                <p>{ extent }</p>
+            } else {
+                <p><b>{ extent }</b></p>
+            }
+            if let Some((count, first)) = expected {
+                <p>{ describe_expected(*count, first) }</p>
+                <p>{ button(ToolAction::OpenCounterexample, "", intent) }</p>
+            }
+        </>
     }
 }
 
@@ -208,6 +277,17 @@ mod tests {
         assert!(!state.is_running());
         state.open_counterexample(&mut workspace, fx);
         assert!(workspace.pane().run.title().starts_with("Counterexample to "));
+    }
+
+    #[test]
+    fn deep_bug_offers_its_example() {
+        let (mut state, fx) = (ModelCheckState::Idle, &mut Effects::default());
+        let (system, bug) = ("raft".to_owned(), "old-term-commit".to_owned());
+        state.start(ModelCheckRequest { system, bug, ..ModelCheckRequest::default() }, fx);
+        let ModelCheckState::Started { injected: Some(injected), .. } = state else {
+            panic!("the check has a bug");
+        };
+        assert_eq!(injected.example, Some("old-term-entry-broken"));
     }
 
     #[test]

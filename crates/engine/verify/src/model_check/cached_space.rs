@@ -10,20 +10,19 @@
 use std::rc::Rc;
 
 use protocol::NodeId;
-use run_format::SavedRun;
 use sim::{Choice, Event, PacketId, World, hash_of};
 
 use super::bounds::Bounds;
 use super::compact_state::{
     Command, CompactHost, CompactMessage, CompactState, CompactStep, StepEffect, StepOutcome, mix,
 };
-use super::explore::StateSpace;
+use super::explore::{StateSpace, Successor};
 use super::path::StatePath;
 use super::state::{Failure, State};
 use super::step_cache::{DependencyCache, HOSTS_MAX, Table};
 use super::tree::{MoveIndex, StateId, Tree};
 use super::world_space::{StepResult, WorldSpace};
-use super::{ModelCheckable, moves};
+use super::{Counterexample, ModelCheckable, moves};
 
 pub(super) struct CachedSpace<S: ModelCheckable> {
     path: StatePath<(CompactState, Vec<CompactStep>)>,
@@ -123,14 +122,18 @@ impl<S: ModelCheckable> StateSpace for CachedSpace<S> {
         steps.len()
     }
 
-    fn try_step(&mut self, tree: &Tree, nth: MoveIndex) -> Result<Option<u64>, Failure> {
+    fn try_step(&mut self, tree: &Tree, nth: MoveIndex) -> Result<Successor, Failure> {
         let (id, (state, steps)) = self.path.end();
         let step = &steps[nth.index()];
         let cached = self.resolver.cache.outcome(state, step);
         self.was_simulated = cached.is_none();
+        let successor = |outcome: &StepOutcome| Successor {
+            key: state.key_after(step, outcome),
+            violates_as_expected: outcome.violates_as_expected,
+        };
         Ok(match cached {
-            Some(outcome) => state.key_after(step, outcome),
-            None => state.key_after(step, &self.resolver.simulate(tree, *id, state, steps, nth)?),
+            Some(outcome) => successor(outcome),
+            None => successor(&self.resolver.simulate(tree, *id, state, steps, nth)?),
         })
     }
 
@@ -140,8 +143,8 @@ impl<S: ModelCheckable> StateSpace for CachedSpace<S> {
         }
     }
 
-    fn run(&self, steps: &[MoveIndex]) -> SavedRun {
-        self.resolver.fallback.run(steps)
+    fn counterexample(&self, steps: &[MoveIndex]) -> Counterexample {
+        self.resolver.fallback.counterexample(steps)
     }
 }
 
@@ -200,7 +203,8 @@ impl<S: ModelCheckable> StepResolver<S> {
         let move_count = fallback.current().moves.len();
         assert_eq!(steps.len(), move_count, "a compact state has the moves of its world");
         let step = &steps[nth.index()];
-        let StepResult { state, events, mut reads } = fallback.simulate(nth)?;
+        let StepResult { state, events, mut reads, violates_as_expected } =
+            fallback.simulate(nth)?;
         let effect = cache.effects.entry(current.cause(step)).or_insert_with(|| {
             let after = compact_host(&state.world, step.node, bounds);
             let after = cache.hosts.entry(after.identity).or_insert_with(|| Rc::new(after));
@@ -213,8 +217,8 @@ impl<S: ModelCheckable> StepResolver<S> {
             });
             Rc::new(current.effect(step, Rc::clone(after), sent.collect()))
         });
-        let outcome =
-            StepOutcome { effect: Rc::clone(effect), monitors: state.monitor_fingerprint() };
+        let monitors = state.monitor_fingerprint();
+        let outcome = StepOutcome { effect: Rc::clone(effect), monitors, violates_as_expected };
         if !reads.network {
             // The stepping host is already part of the key.
             reads.hosts.remove(step.node);

@@ -71,6 +71,7 @@ pub(super) struct StepOutcome {
     pub(super) effect: Rc<StepEffect>,
     /// The fingerprint of the monitors after the step.
     pub(super) monitors: u64,
+    pub(super) violates_as_expected: bool,
 }
 
 /// Invariant: `fingerprints` holds the sums over hosts and messages. Messages are in order of
@@ -213,7 +214,7 @@ impl CompactState {
     }
 
     fn fingerprints_after(&self, step: &CompactStep, outcome: &StepOutcome) -> Fingerprints {
-        let StepOutcome { effect, monitors } = outcome;
+        let StepOutcome { effect, monitors, .. } = outcome;
         Fingerprints {
             hosts: self.fingerprints.hosts.wrapping_add(effect.deltas.0),
             messages: self.fingerprints.messages.wrapping_add(effect.deltas.1),

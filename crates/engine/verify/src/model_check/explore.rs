@@ -9,19 +9,27 @@ use super::state::{Failure, State};
 use super::tree::{MoveIndex, StateId, Tree};
 use super::visited::VisitedSet;
 use super::world_space::WorldSpace;
-use super::{CheckOutcome, CheckProgress, Counterexample, ModelCheckable};
+use super::{CheckOutcome, CheckProgress, Counterexample, ExpectedViolations, ModelCheckable};
 
 /// The states of a system, and the steps between them.
 pub(super) trait StateSpace {
     fn start(&self) -> u64;
     /// Moves to a state, and returns the number of possible steps.
     fn go_to(&mut self, tree: &Tree, id: StateId) -> usize;
-    /// Tries a step of the current state. Returns the key of the successor; `None` for a message
-    /// that changes nothing.
-    fn try_step(&mut self, tree: &Tree, nth: MoveIndex) -> Result<Option<u64>, Failure>;
+    /// Tries a step of the current state. The error is an unexpected violation.
+    fn try_step(&mut self, tree: &Tree, nth: MoveIndex) -> Result<Successor, Failure>;
     /// Called when the successor of the last step is new, with the ID that it gets.
     fn on_new_state(&mut self, id: StateId);
-    fn run(&self, steps: &[MoveIndex]) -> SavedRun;
+    /// Repeats these steps from the start. The last one must violate an invariant.
+    fn counterexample(&self, steps: &[MoveIndex]) -> Counterexample;
+}
+
+/// Where a step leads.
+pub(super) struct Successor {
+    /// The key of the state; `None` for a message that changes nothing.
+    pub(super) key: Option<u64>,
+    /// Whether the step violates an invariant whose assumption the run has broken.
+    pub(super) violates_as_expected: bool,
 }
 
 /// Starts a model check, with the step cache if the run supports it.
@@ -74,6 +82,7 @@ pub struct Exploration {
     steps: u64,
     end: Option<CheckOutcome>,
     counterexample: Option<Counterexample>,
+    expected: Option<ExpectedViolations>,
 }
 
 impl Exploration {
@@ -92,6 +101,7 @@ impl Exploration {
             steps: 0,
             end: None,
             counterexample: None,
+            expected: None,
         }
     }
 
@@ -104,10 +114,16 @@ impl Exploration {
         self.next = id.next();
         for nth in (0..).map(MoveIndex).take(self.space.go_to(&self.tree, id)) {
             self.steps += 1;
-            match self.space.try_step(&self.tree, nth) {
-                Ok(Some(key)) if self.visited.insert(key) => self.add(id, nth),
-                Ok(_) => {}
-                Err(failure) => self.report(id, nth, failure),
+            let Ok(successor) = self.space.try_step(&self.tree, nth) else {
+                self.counterexample = Some(self.replay(id, nth));
+                self.end = Some(CheckOutcome::Violation);
+                return;
+            };
+            if successor.violates_as_expected {
+                self.count_expected(id, nth);
+            }
+            if successor.key.is_some_and(|key| self.visited.insert(key)) {
+                self.add(id, nth);
             }
             if self.end.is_some() {
                 return;
@@ -123,12 +139,19 @@ impl Exploration {
         }
     }
 
-    fn report(&mut self, from: StateId, last: MoveIndex, Failure { invariant, message }: Failure) {
+    fn count_expected(&mut self, from: StateId, last: MoveIndex) {
+        if let Some(expected) = &mut self.expected {
+            expected.count += 1;
+        } else {
+            self.expected = Some(ExpectedViolations { count: 1, first: self.replay(from, last) });
+        }
+    }
+
+    /// The run that ends with this step, which violates an invariant.
+    fn replay(&self, from: StateId, last: MoveIndex) -> Counterexample {
         let mut steps = self.tree.steps_to(from);
         steps.push(last);
-        self.counterexample =
-            Some(Counterexample { invariant, message, run: self.space.run(&steps) });
-        self.end = Some(CheckOutcome::Violation);
+        self.space.counterexample(&steps)
     }
 
     /// Starts the next layer. Returns false if there is none within the bounds.
@@ -173,5 +196,10 @@ impl Exploration {
     /// The counterexample, once a violation is found.
     pub const fn counterexample(&self) -> Option<&Counterexample> {
         self.counterexample.as_ref()
+    }
+
+    /// The expected violations that the search has passed over, if there were any.
+    pub const fn expected_violations(&self) -> Option<&ExpectedViolations> {
+        self.expected.as_ref()
     }
 }

@@ -63,6 +63,14 @@ pub(super) struct Failure {
     pub(super) message: String,
 }
 
+/// What the monitors have found after a step without an unexpected violation.
+pub(super) struct Checked {
+    /// What they have read of the world.
+    pub(super) reads: Reads,
+    /// The first expected violation, with the broken assumption that explains it.
+    pub(super) expected: Option<(Failure, String)>,
+}
+
 /// Written by hand, so that a copy can reuse the memory of a state that is no longer needed.
 impl<S: ModelCheckable> Clone for State<S> {
     fn clone(&self) -> Self {
@@ -146,12 +154,12 @@ impl<S: ModelCheckable> State<S> {
         Ok(())
     }
 
-    /// Applies a step within the bounds. Returns what the monitors have read, or the violation.
+    /// Applies a step within the bounds. The error is the first unexpected violation.
     pub(super) fn take_move(
         &mut self,
         next: &Move<S>,
         events: &mut Vec<Event<S::Node>>,
-    ) -> Result<Reads, Failure> {
+    ) -> Result<Checked, Failure> {
         self.used = next.used;
         self.apply(Micros(0), &next.choice, events)
     }
@@ -182,18 +190,29 @@ impl<S: ModelCheckable> State<S> {
         at: Micros,
         choice: &Choice<S::Node>,
         events: &mut Vec<Event<S::Node>>,
-    ) -> Result<Reads, Failure> {
+    ) -> Result<Checked, Failure> {
         events.clear();
         let step = Step { at: at.max(self.world.now()), choice: choice.clone() };
         let is_applied = self.world.apply(&step, events).is_ok();
         assert!(is_applied, "only possible steps are chosen");
-        let violations = self.monitors.iter_mut().filter_map(|monitor| {
-            let message = monitor.observe(&self.world, events)?.to_string();
-            let is_unexpected = broken_assumption(&**monitor, &self.world).is_none();
-            is_unexpected.then(|| Failure { invariant: monitor.property().name, message })
+        let mut unexpected = None;
+        let mut expected = None;
+        let ((), reads) = self.world.reads_of(|| {
+            for monitor in &mut self.monitors {
+                let Some(evidence) = monitor.observe(&self.world, events) else { continue };
+                let invariant = monitor.property().name;
+                let failure = Failure { invariant, message: evidence.to_string() };
+                if let Some(assumption) = broken_assumption(&**monitor, &self.world) {
+                    expected.get_or_insert((failure, assumption));
+                } else {
+                    unexpected.get_or_insert(failure);
+                }
+            }
         });
-        let (failure, reads) = self.world.reads_of(|| violations.reduce(|first, _| first));
-        failure.map_or(Ok(reads), Err)
+        match unexpected {
+            Some(failure) => Err(failure),
+            None => Ok(Checked { reads, expected }),
+        }
     }
 
     pub(super) fn monitor_fingerprint(&self) -> u64 {

@@ -34,7 +34,7 @@ pub fn walk<S: ModelCheckable>(
             let commands = steps::commands(&initial, &trace).map(|(_, command)| command);
             let run = steps::continued_run::<S>(run, initial.world.config(), commands);
             let Failure { invariant, message } = failure;
-            return Ok(Some(Counterexample { invariant, message, run }));
+            return Ok(Some(Counterexample { invariant, message, broken_assumption: None, run }));
         }
     }
     Ok(None)

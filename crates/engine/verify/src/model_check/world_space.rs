@@ -6,12 +6,12 @@ use run_format::SavedRun;
 use sim::{Choice, Event, Reads};
 
 use super::bounds::Bounds;
-use super::explore::StateSpace;
+use super::explore::{StateSpace, Successor};
 use super::moves::{self, Move};
 use super::path::StatePath;
-use super::state::{Failure, Fingerprints, State};
+use super::state::{Checked, Failure, Fingerprints, State};
 use super::tree::{MoveIndex, StateId, Tree};
-use super::{ModelCheckable, steps};
+use super::{Counterexample, ModelCheckable, steps};
 
 /// The maximum number of frontier states that are kept in memory. Each takes two or three
 /// kilobytes.
@@ -29,6 +29,7 @@ pub(super) struct StepResult<'a, S: ModelCheckable> {
     pub(super) events: &'a [Event<S::Node>],
     /// What the monitors have read of the world after the step.
     pub(super) reads: Reads,
+    pub(super) violates_as_expected: bool,
 }
 
 pub(super) struct WorldSpace<S: ModelCheckable> {
@@ -89,8 +90,10 @@ impl<S: ModelCheckable> WorldSpace<S> {
             None => self.spare.push_back(current.state.clone()),
         }
         let state = self.spare.back_mut().expect("a copy was just stored");
-        let reads = state.take_move(&current.moves[nth.index()], &mut self.events)?;
-        Ok(StepResult { state, events: &self.events, reads })
+        let Checked { reads, expected } =
+            state.take_move(&current.moves[nth.index()], &mut self.events)?;
+        let violates_as_expected = expected.is_some();
+        Ok(StepResult { state, events: &self.events, reads, violates_as_expected })
     }
 }
 
@@ -105,14 +108,14 @@ impl<S: ModelCheckable> StateSpace for WorldSpace<S> {
         self.current().moves.len()
     }
 
-    fn try_step(&mut self, _: &Tree, nth: MoveIndex) -> Result<Option<u64>, Failure> {
+    fn try_step(&mut self, _: &Tree, nth: MoveIndex) -> Result<Successor, Failure> {
         let is_delivery = matches!(self.current().moves[nth.index()].choice, Choice::Deliver(_));
-        let StepResult { state, events, .. } = self.simulate(nth)?;
+        let StepResult { state, events, violates_as_expected, .. } = self.simulate(nth)?;
         let sends = events.iter().any(|event| matches!(event, Event::Sent(_)));
         let after = state.fingerprints();
         let is_ignored =
             is_delivery && !sends && after.differs_in_messages_only(&self.fingerprints);
-        Ok((!is_ignored).then(|| after.key()))
+        Ok(Successor { key: (!is_ignored).then(|| after.key()), violates_as_expected })
     }
 
     fn on_new_state(&mut self, id: StateId) {
@@ -121,16 +124,23 @@ impl<S: ModelCheckable> StateSpace for WorldSpace<S> {
         }
     }
 
-    fn run(&self, path: &[MoveIndex]) -> SavedRun {
+    fn counterexample(&self, path: &[MoveIndex]) -> Counterexample {
         let start = &self.path.start().state;
         let (mut state, mut events) = (start.clone(), Vec::new());
-        let commands = path.iter().enumerate().map(|(before, nth)| {
+        let mut commands = Vec::new();
+        let mut violation = None;
+        for nth in path {
             let next = &moves::all(&state, &self.bounds)[nth.index()];
-            let command = S::command_for(&state.world, &next.choice);
-            let is_violation = state.take_move(next, &mut events).is_err();
-            assert_eq!(is_violation, before + 1 == path.len(), "the last step is the violation");
-            command
-        });
-        steps::continued_run::<S>(&self.saved, start.world.config(), commands)
+            commands.push(S::command_for(&state.world, &next.choice));
+            violation = match state.take_move(next, &mut events) {
+                Ok(checked) => checked.expected.map(|(failure, reason)| (failure, Some(reason))),
+                Err(failure) => Some((failure, None)),
+            };
+        }
+        let (Failure { invariant, message }, broken_assumption) =
+            violation.expect("the last step is the violation");
+        let run =
+            steps::continued_run::<S>(&self.saved, start.world.config(), commands.into_iter());
+        Counterexample { invariant, message, broken_assumption, run }
     }
 }
