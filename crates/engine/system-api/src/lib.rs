@@ -119,7 +119,7 @@ pub use presentation::{Presentation, is_silent, lease_gauge, note_text};
 pub use roles::RoleAlias;
 pub use roster::{NodeGroup, Roster, Zone};
 pub use rounds::{RoundEvent, RoundEventKind, Rounds};
-pub use rules::{Rules, pseudocode};
+pub use rules::{Rules, pseudocode, rules_in_force};
 pub use scenario::{Scenario, ThumbnailView};
 pub use script::{Condition, Predicate, buttons, command_text, menu_action, unknown_command};
 pub use settings::{SettingError, SettingSpec, SettingValues, Settings};

@@ -8,7 +8,7 @@ use view_model::{CodeLine, Pseudocode};
 
 use crate::presentation::note_data;
 use crate::templates::{code, covers, is_template};
-use crate::{Cluster, Note, NoteData, Sentences, data};
+use crate::{Cluster, Config, Note, NoteData, Sentences, data};
 
 /// The rules of a system, as text files. Tabs separate the parts of a line:
 ///
@@ -17,8 +17,14 @@ use crate::{Cluster, Note, NoteData, Sentences, data};
 /// - `> patterns`, `values`, `rationale` says that the notes with these patterns report the line
 ///   above. The patterns are those of [`Sentences`], separated by commas. The other two parts are
 ///   optional templates: see [`CodeLine::values`] and [`Pseudocode::rationale`].
-/// - `! bug`, `code` replaces the line above while that bug is injected. The `>` lines after it
-///   apply only then, and take precedence.
+/// - `! bug`, `code` replaces the line above while that bug is injected, and without `code` removes
+///   it. The `>` lines after it apply only then, and take precedence.
+/// - `? conditions` leaves out the line above, with those nested in it, unless one of the conditions
+///   holds. After a title it leaves out the rule. Commas separate the conditions. Each has terms
+///   that must all hold, separated by spaces: `key=value` or `key!=value`, for a setting or for
+///   `system`. A term about a setting that the system lacks does not hold, and neither does `used`,
+///   which marks what only a command brings about. A line that a note reports, or that the injected
+///   bug changes, is never left out.
 ///
 /// Otherwise the matching pattern with the most conditions wins, and then the first. Every line of
 /// its rule that has this pattern is taken.
@@ -33,6 +39,8 @@ pub struct Rules(pub &'static [&'static str]);
 struct Rule {
     title: &'static str,
     source: &'static str,
+    /// When it is in force; empty for always.
+    conditions: &'static str,
     lines: Vec<Line>,
 }
 
@@ -41,6 +49,8 @@ struct Rule {
 struct Line {
     depth: usize,
     code: &'static str,
+    /// When it is in force; empty for always.
+    conditions: &'static str,
     cases: Vec<Case>,
     /// The name of each bug that changes it, with its replacement.
     bugs: Vec<(&'static str, &'static str)>,
@@ -55,7 +65,51 @@ struct Case {
     bug: Option<&'static str>,
 }
 
+/// What decides which lines a run has.
+#[derive(Clone, Copy)]
+struct Variant<'a> {
+    /// The value of each setting, and the name of the system as `system`.
+    value_of: &'a dyn Fn(&str) -> Option<&'a str>,
+    /// The names of the bugs that the system has. Systems share Raft's rules, but not its bugs.
+    has_bug: &'a dyn Fn(&str) -> bool,
+    injected: Option<&'a str>,
+}
+
+impl Variant<'_> {
+    fn satisfies(self, conditions: &str) -> bool {
+        let term_holds = |term: &str| {
+            let Some((key, expected)) = term.split_once('=') else { return false };
+            match key.strip_suffix('!') {
+                Some(key) => (self.value_of)(key).is_some_and(|value| value != expected),
+                None => (self.value_of)(key) == Some(expected),
+            }
+        };
+        conditions.is_empty() || conditions.split(", ").any(|all| all.split(' ').all(term_holds))
+    }
+}
+
+/// Calls `use_variant` with the variant of this run.
+fn with_variant<T>(config: &Config, use_variant: impl FnOnce(Variant<'_>) -> T) -> T {
+    let settings = &config.settings;
+    let value_of = |key: &str| match key {
+        "system" => Some(config.system.spec().name),
+        _ => settings.effective(key),
+    };
+    let has_bug = |name: &str| settings.bugs().iter().any(|bug| bug.name == name);
+    let injected = settings.bug().map(|bug| bug.name);
+    use_variant(Variant { value_of: &value_of, has_bug: &has_bug, injected })
+}
+
 impl Rules {
+    /// The keys of the settings that its conditions name.
+    pub fn condition_keys(self) -> Vec<&'static str> {
+        let lines = self.0.iter().flat_map(|file| file.lines());
+        let conditions = lines.filter_map(|line| line.strip_prefix("? "));
+        let terms = conditions.flat_map(|all| all.split([',', ' ']));
+        let keys = terms.filter(|term| !["", "used"].contains(term));
+        keys.map(|term| term.split(['!', '=']).next().unwrap_or(term)).collect()
+    }
+
     /// The names of the bugs that change a line.
     pub fn bugs(self) -> Vec<&'static str> {
         let lines = self.parse().into_iter().flat_map(|rule| rule.lines);
@@ -75,29 +129,30 @@ impl Rules {
         errors
     }
 
-    /// The rule that a note reports while this bug is injected.
-    fn apply(self, note: &NoteData, bug: Option<&str>, names: Names<'_>) -> Option<Pseudocode> {
+    /// The rule that a note reports.
+    fn apply(self, note: &NoteData, variant: Variant<'_>, names: Names<'_>) -> Option<Pseudocode> {
         let rules = self.parse();
-        let is_active = |case: &&Case| case.bug.is_none() || case.bug == bug;
+        let is_active = |case: &&Case| case.bug.is_none() || case.bug == variant.injected;
         let cases = rules.iter().flat_map(|rule| rule.cases().map(move |case| (rule, case)));
         let (rule, chosen) = cases
             .filter(|(_, case)| is_active(case) && note.matches(case.pattern, names))
             .min_by_key(|(_, it)| Reverse((it.bug.is_some(), it.pattern.split(' ').count())))?;
-        let fill = |line: &Line| {
-            let case = line.cases.iter().filter(is_active).rfind(|it| it.pattern == chosen.pattern);
-            CodeLine {
-                depth: line.depth,
-                code: line.code,
-                is_taken: case.is_some(),
-                values: case.map(|it| note.fill_text(it.values, names)).unwrap_or_default(),
-                bug: line.bugs.iter().find(|(name, _)| Some(*name) == bug).map(|(_, code)| *code),
-            }
+        let values_of = |line: &Line| {
+            let mut cases = line.cases.iter().filter(is_active);
+            let case = cases.rfind(|case| case.pattern == chosen.pattern)?;
+            Some(note.fill_text(case.values, names))
         };
-        let mut lines: Vec<CodeLine> = rule.lines.iter().map(fill).collect();
-        take_enclosing(&mut lines);
         let cases = rule.cases().filter(is_active).filter(|it| it.pattern == chosen.pattern);
         let rationale = cases.map(|it| note.fill_text(it.rationale, names)).collect();
-        Some(Pseudocode { title: rule.title, source: rule.source, rationale, lines })
+        Some(Pseudocode { rationale, ..rule.show(variant, &values_of) })
+    }
+
+    /// The rules that are in force.
+    fn all(self, variant: Variant<'_>) -> Vec<Pseudocode> {
+        let mut rules: Vec<_> =
+            self.parse().iter().map(|rule| rule.show(variant, &|_| None)).collect();
+        rules.retain(|rule| !rule.lines.is_empty());
+        rules
     }
 
     fn parse(self) -> Vec<Rule> {
@@ -106,17 +161,24 @@ impl Rules {
             let mut parts = text.split('\t');
             let [first, second, third] = std::array::from_fn(|_| parts.next().unwrap_or_default());
             if let Some(title) = first.strip_prefix("# ") {
-                rules.push(Rule { title, source: second, lines: Vec::new() });
+                rules.push(Rule { title, source: second, conditions: "", lines: Vec::new() });
                 continue;
             }
-            let lines = &mut rules.last_mut().expect("a file begins with a title").lines;
-            if let Some(patterns) = first.strip_prefix("> ") {
+            let rule = rules.last_mut().expect("a file begins with a title");
+            let lines = &mut rule.lines;
+            if let Some(conditions) = first.strip_prefix("? ") {
+                match lines.last_mut() {
+                    Some(line) => line.conditions = conditions,
+                    None => rule.conditions = conditions,
+                }
+            } else if let Some(patterns) = first.strip_prefix("> ") {
                 let line = lines.last_mut().expect("a case follows a line");
                 let bug = line.bugs.last().map(|(name, _)| *name);
                 let case = |pattern| Case { pattern, values: second, rationale: third, bug };
                 line.cases.extend(patterns.split(", ").map(case));
             } else if let Some(bug) = first.strip_prefix("! ") {
-                lines.last_mut().expect("a bug follows a line").bugs.push((bug, second));
+                let code = if second.is_empty() { CodeLine::REMOVED } else { second };
+                lines.last_mut().expect("a bug follows a line").bugs.push((bug, code));
             } else {
                 let code = text.trim_start();
                 lines.push(Line { depth: (text.len() - code.len()) / 2, code, ..Line::default() });
@@ -127,6 +189,34 @@ impl Rules {
 }
 
 impl Rule {
+    /// The lines that a run has. `values_of` has a value for those that a note reports.
+    fn show(
+        &self,
+        variant: Variant<'_>,
+        values_of: &dyn Fn(&Line) -> Option<String>,
+    ) -> Pseudocode {
+        let mut lines: Vec<CodeLine> =
+            self.lines.iter().map(|line| line.show(variant, values_of(line))).collect();
+        let is_taken = with_enclosing(&lines, |line| line.is_reported);
+        let is_needed = with_enclosing(&lines, |line| line.is_reported || line.bug.is_some());
+        let is_on = variant.satisfies(self.conditions) || is_needed.contains(&true);
+
+        // The depth of the line that is being left out, with those nested in it.
+        let mut left_out_depth = None;
+        let mut is_shown = Vec::new();
+        for (index, line) in self.lines.iter().enumerate() {
+            if left_out_depth.is_none_or(|depth| line.depth <= depth) {
+                let is_off = !variant.satisfies(line.conditions) && !is_needed[index];
+                left_out_depth = is_off.then_some(line.depth);
+            }
+            is_shown.push(is_on && left_out_depth.is_none());
+            lines[index].is_taken = is_taken[index];
+        }
+        let lines = lines.into_iter().zip(is_shown).filter(|(_, is_shown)| *is_shown);
+        let lines = lines.map(|(line, _)| line).collect();
+        Pseudocode { title: self.title, source: self.source, rationale: String::new(), lines }
+    }
+
     fn cases(&self) -> impl Iterator<Item = &Case> {
         self.lines.iter().flat_map(|line| &line.cases)
     }
@@ -147,14 +237,36 @@ impl Rule {
     }
 }
 
-/// Marks the lines in which a taken line is nested.
-fn take_enclosing(lines: &mut [CodeLine]) {
-    let mut inner_depth = 0;
-    for line in lines.iter_mut().rev() {
-        if line.is_taken || line.depth < inner_depth {
-            (line.is_taken, inner_depth) = (true, line.depth);
+impl Line {
+    /// `values` is `None` unless a note reports this line.
+    fn show(&self, variant: Variant<'_>, values: Option<String>) -> CodeLine {
+        let mut bugs = self.bugs.clone();
+        bugs.retain(|(name, _)| (variant.has_bug)(name));
+        bugs.sort_by_key(|(_, code)| *code != CodeLine::REMOVED);
+        let injected = bugs.iter().find(|(name, _)| Some(*name) == variant.injected);
+        CodeLine {
+            depth: self.depth,
+            code: self.code,
+            is_taken: false,
+            is_reported: values.is_some(),
+            values: values.unwrap_or_default(),
+            bug: injected.map(|(_, code)| *code),
+            changed_by: bugs.iter().map(|(name, _)| *name).collect(),
         }
     }
+}
+
+/// For each line, whether it is marked, or a line that is nested in it.
+fn with_enclosing(lines: &[CodeLine], is_marked: impl Fn(&CodeLine) -> bool) -> Vec<bool> {
+    let mut marks = vec![false; lines.len()];
+    let mut inner_depth = 0;
+    for (line, mark) in lines.iter().zip(&mut marks).rev() {
+        if is_marked(line) || line.depth < inner_depth {
+            *mark = true;
+            inner_depth = line.depth;
+        }
+    }
+    marks
 }
 
 /// The rule behind a note of the step between two worlds, which may have delivered a message. None
@@ -173,8 +285,13 @@ pub fn pseudocode(
         let fields = system.message_data(id.from(), &packet.message);
         data.context.extend(data! { received: kind, message: fields });
     }
-    let bug = config.settings.bug().map(|bug| bug.name);
-    system.spec().rules.apply(&data, bug, &|node| config.roster.display_name(node))
+    let names = |node| config.roster.display_name(node);
+    with_variant(config, |variant| system.spec().rules.apply(&data, variant, &names))
+}
+
+/// The rules of the protocol that runs with these settings, without the extensions that are off.
+pub fn rules_in_force(config: &Config) -> Vec<Pseudocode> {
+    with_variant(config, |variant| config.system.spec().rules.all(variant))
 }
 
 #[cfg(test)]
@@ -195,9 +312,51 @@ on a request:
 > granted\tat once
 reply"]);
 
+    const EXTENDED: Rules = Rules(&["# Timeout\tPaper §2
+on a timeout:
+  if it holds a lease:
+? reads=lease, system=other
+    wait
+> denied
+! impatient\tdo not wait
+! no-wait
+  campaign
+# Snapshots\tPaper §3
+? snapshots!=off
+compact the log
+> compacted
+! keeps-log"]);
+
+    /// A run in which `reads` has this value, and that has no other setting.
+    fn text_of_all(reads: &str, injected: Option<&str>) -> Vec<&'static str> {
+        let value_of = |key: &str| (key == "reads").then_some(reads);
+        let rules = EXTENDED.all(Variant { value_of: &value_of, has_bug: &|_| true, injected });
+        rules.iter().flat_map(|rule| &rule.lines).map(|line| line.code).collect()
+    }
+
+    const PLAIN: Variant<'_> = Variant { value_of: &|_| None, has_bug: &|_| true, injected: None };
+
+    #[test]
+    fn leaves_out_extensions_that_are_off() {
+        let with_lease = ["on a timeout:", "if it holds a lease:", "wait", "campaign"];
+        assert_eq!(text_of_all("log", None), ["on a timeout:", "campaign"]);
+        assert_eq!(text_of_all("lease", None), with_lease);
+        assert_eq!(text_of_all("log", Some("no-wait")), with_lease);
+        assert_eq!(text_of_all("log", Some("keeps-log")).last(), Some(&"compact the log"));
+        assert_eq!(EXTENDED.condition_keys(), ["reads", "system", "snapshots"]);
+    }
+
+    #[test]
+    fn reported_line_is_shown_with_its_removal_first() {
+        let note = NoteData::new("denied", data! { term: 2 });
+        let wait = &EXTENDED.apply(&note, PLAIN, &|_| String::new()).unwrap().lines[2];
+        assert!(wait.is_reported);
+        assert_eq!(wait.changed_by, ["no-wait", "impatient"]);
+    }
+
     fn text(code: &'static str, voted: Option<&str>, bug: Option<&str>) -> Option<String> {
         let note = NoteData::new(code, data! { term: 2, voted: voted });
-        let rule = VOTING.apply(&note, bug, &|_| String::new())?;
+        let rule = VOTING.apply(&note, Variant { injected: bug, ..PLAIN }, &|_| String::new())?;
         Some(format!("{}|{rule}", rule.rationale))
     }
 

@@ -330,6 +330,24 @@ impl Settings {
         })
     }
 
+    /// The bugs that can be injected.
+    pub(crate) fn bugs(&self) -> &'static [Bug] {
+        let bugs = self.specs.iter().find_map(|spec| match spec.values {
+            SettingValues::Bug(bugs) => Some(bugs),
+            _ => None,
+        });
+        bugs.unwrap_or_default()
+    }
+
+    /// The value of a setting, or what its preset stands for. `None` if there is no such setting.
+    pub(crate) fn effective(&self, key: &str) -> Option<&str> {
+        if let Some((_, value)) = self.resolved.iter().find(|(known, _)| *known == key) {
+            return Some(value);
+        }
+        let index = self.specs.iter().position(|spec| spec.key == key)?;
+        Some(&self.values[index])
+    }
+
     /// The values of all settings, by key.
     pub(crate) fn data(&self) -> crate::Data {
         let values = self.values.iter().map(|value| value.as_str().into());

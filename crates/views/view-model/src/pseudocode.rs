@@ -27,21 +27,29 @@ pub struct CodeLine {
     /// Whether the step reports this line, or one that is nested in it.
     #[serde(rename = "taken")]
     pub is_taken: bool,
+    /// Whether the step reports this very line.
+    #[serde(skip)]
+    pub is_reported: bool,
     /// The actual values in this step: `votes = 3, needed = 3`. Empty if there are none to show.
     pub values: String,
     /// What the injected bug does instead of this line.
     pub bug: Option<&'static str>,
+    /// The names of all bugs that change this line. One that removes it comes first.
+    #[serde(skip)]
+    pub changed_by: Vec<&'static str>,
 }
 
 impl CodeLine {
     /// The deepest indentation.
     pub const DEPTH_MAX: usize = 3;
+    /// The value of [`Self::bug`] if the bug does nothing in place of the line.
+    pub const REMOVED: &str = "(nothing)";
 }
 
 impl fmt::Display for Pseudocode {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "{} ({})", self.title, self.source)?;
-        for CodeLine { depth, code, is_taken, values, bug } in &self.lines {
+        for CodeLine { depth, code, is_taken, values, bug, .. } in &self.lines {
             let (mark, indent) = (if *is_taken { '>' } else { ' ' }, "  ".repeat(*depth));
             match bug {
                 Some(bug) => {

@@ -46,7 +46,7 @@ pub(crate) fn StepRule(props: &StepRuleProps) -> Html {
 }
 
 fn line(line: &CodeLine) -> Html {
-    let CodeLine { depth, code, is_taken, values, bug } = line;
+    let CodeLine { depth, code, is_taken, values, bug, .. } = line;
     html! {
         <li class={classes!(format!("depth-{depth}"), is_taken.then_some("is-taken"))}>
             if *is_taken { <span class="unseen">{ "Taken: " }</span> }

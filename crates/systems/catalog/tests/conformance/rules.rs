@@ -117,6 +117,21 @@ fn rules_cover_notes_and_bugs() {
     }
 }
 
+/// A misspelt setting would leave its line out for ever.
+#[test]
+fn conditions_name_known_settings() {
+    let mut known = BTreeSet::from(["system".to_owned()]);
+    for entry in SYSTEMS {
+        let settings = Sim::open(&(entry.default_run)()).0.setup().settings();
+        known.extend(settings.into_iter().map(|setting| setting.key));
+    }
+    for entry in SYSTEMS {
+        for key in entry.system.spec().rules.condition_keys() {
+            assert!(known.contains(key), "{}: unknown setting {key}", entry.name);
+        }
+    }
+}
+
 #[test]
 #[ignore = "slow: plays many runs"]
 fn every_note_has_filled_rule() {
