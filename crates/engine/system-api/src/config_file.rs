@@ -217,8 +217,8 @@ impl<'a> ConfigFile<'a> {
         self.named("image").any(|entry| is_image(entry, images))
     }
 
-    /// The containers of a Compose file that have one of these images, and that `select` accepts.
-    /// It gets the words of each line of their service.
+    /// The containers of a Compose file or a manifest that have one of these images, and that
+    /// `select` accepts. It gets the words of each line of their service.
     pub fn containers(&self, images: &[&str], select: fn(&[&[&str]]) -> bool) -> Option<Found> {
         let mut count = 0_usize;
         let mut sources = Vec::new();
@@ -236,6 +236,10 @@ impl<'a> ConfigFile<'a> {
                 continue;
             }
             let scale = entry(&["replicas", "scale"]);
+            // A manifest without a number may be that of one pod among several.
+            if scale.is_none() && lines[0].words[0] == "spec" {
+                return None;
+            }
             let copies = scale.map_or(Some(1), |scale| scale.rest[0].parse().ok())?;
             count = count.saturating_add(copies);
             sources.extend([image].into_iter().chain(scale));

@@ -312,13 +312,69 @@ fn unread_size_is_not_guessed() {
     for text in [
         "ZOO_TICK_TIME=2000\nZOO_SERVERS=${MEMBERS}\n",
         "tickTime=2000\ndynamicConfigFile=/conf/zoo.cfg.dynamic\n",
-        "kind: StatefulSet\nspec:\n  replicas: 5\n  containers:\n    - image: zookeeper\n",
+        "kind: Pod\nspec:\n  containers:\n    - image: zookeeper\n",
+        "kind: StatefulSet\nspec:\n  replicas: {{ .Values.size }}\n  containers:\n    - image: zookeeper\n",
         "initial-cluster: ${MEMBERS}\n",
         "sentinel monitor mymaster 127.0.0.1 6379 2\n",
     ] {
         let scenario = scenario(text);
         assert!(scenario.contains("# servers: not found, so Synod's default"), "{scenario}");
         assert!(!scenario.contains("servers ="), "{scenario}");
+    }
+}
+
+/// A manifest whose container has this image and this environment.
+fn manifest(image: &str, environment: &str) -> String {
+    let environment = environment.replace('\n', "\n        ");
+    format!(
+        "kind: Deployment
+spec:
+  replicas: 1
+  template:
+    spec:
+      containers:
+      - image: {image}
+        env:
+        {environment}
+"
+    )
+}
+
+#[test]
+fn reads_environment_of_a_pod() {
+    let zookeeper = "confluentinc/cp-zookeeper:7.5.0";
+    for environment in [
+        "- name: ZOOKEEPER_TICK_TIME\n  value: \"500\"",
+        "- name: OTHER\n- value: '500'\n  name: ZOOKEEPER_TICK_TIME\n- value: 7\n  name: LAST",
+        "- name: ZOOKEEPER_TICK_TIME\n  value: |-\n    500",
+        "- {value: 500, name: ZOOKEEPER_TICK_TIME}",
+        "  [{name: OTHER, value: 7}, {name: ZOOKEEPER_TICK_TIME, value: 500}]",
+    ] {
+        let scenario = scenario(&manifest(zookeeper, environment));
+        assert!(scenario.contains("servers = 1 # lines 3, 7\ntick = \"500ms\""), "{scenario}");
+    }
+    for (image, name, value, setting) in [
+        (zookeeper, "ZOOKEEPER_SERVERS", "a:2888:3888;b:2888:3888", "servers = 2"),
+        ("zookeeper", "ZOO_SERVERS", "server.1=a:2888:3888 server.2=b:2888:3888", "servers = 2"),
+        ("etcd", "ETCD_INITIAL_CLUSTER", "a=http://a:2380,b=http://b:2380", "servers = 2"),
+        ("etcd", "ETCD_PRE_VOTE", "\"false\"", "pre-vote = \"off\""),
+        ("redis-sentinel", "REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS", "9000", "\"9000ms\""),
+        ("app", "EUREKA_CLIENT_REGISTRYFETCHINTERVALSECONDS", "8", "poll-interval = \"8s\""),
+    ] {
+        let scenario = scenario(&manifest(image, &format!("- name: {name}\n  value: {value}")));
+        assert!(scenario.contains(setting), "{scenario}");
+    }
+}
+
+#[test]
+fn lists_unread_variables_of_a_pod() {
+    for (name, value) in [
+        ("ZOO_TICK_TIME", "valueFrom:\n    configMapKeyRef: {name: zoo, key: a}"),
+        ("ZOO_TICK_TIME", "value: $(TICK)"),
+        ("ZOO_AUTOPURGE_PURGEINTERVAL", "value: '1'"),
+    ] {
+        let scenario = scenario(&manifest("zookeeper", &format!("- name: {name}\n  {value}")));
+        assert!(scenario.ends_with(&format!("not used:\n#   {name}, line 9")), "{scenario}");
     }
 }
 

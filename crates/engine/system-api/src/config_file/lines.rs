@@ -1,5 +1,5 @@
-//! Splits a configuration file into lines of words. Of YAML it knows anchors, folded values and the
-//! services of a Compose file.
+//! Splits a configuration file into lines of words. Of YAML it knows anchors, folded values, the
+//! services of a Compose file, and the workloads and variables of a Kubernetes manifest.
 
 use std::collections::BTreeMap;
 
@@ -16,8 +16,10 @@ pub(super) struct Line<'a> {
     /// Its number, counted from 1.
     number: usize,
     indent: usize,
+    /// Whether it begins an item of a list.
+    is_item: bool,
     pub(super) words: Vec<&'a str>,
-    /// The number of the line that begins its service, in a Compose file.
+    /// The number of the line that begins its service in a Compose file, or its `spec` in a manifest.
     pub(super) service: Option<usize>,
     /// Whether an alias has copied it here.
     pub(super) is_merged: bool,
@@ -38,13 +40,14 @@ impl Line<'_> {
 }
 
 pub(super) fn read(text: &str) -> Vec<Line<'_>> {
-    let mut lines = resolve_aliases(fold(split(text)));
+    let mut lines = join_variables(resolve_aliases(fold(split(text))));
     // What a Compose file has under `x-name` is a template, which counts only where it is used.
     let mut section = "";
     let mut service: Option<(usize, usize)> = None;
     lines.retain_mut(|line| {
         if line.indent == 0 {
-            (section, service) = (line.words[0], None);
+            section = line.words[0];
+            service = (section == "spec").then_some((line.number, 0));
         } else if section == "services" && service.is_none_or(|(_, indent)| line.indent <= indent) {
             service = Some((line.number, line.indent));
         }
@@ -63,6 +66,7 @@ fn split(text: &str) -> Vec<Line<'_>> {
         Line {
             number,
             indent: text.len() - text.trim_start().len(),
+            is_item: text.trim_start().starts_with('-'),
             words: words.take_while(|word| !word.starts_with('#')).collect(),
             service: None,
             is_merged: false,
@@ -94,14 +98,50 @@ fn fold(lines: Vec<Line<'_>>) -> Vec<Line<'_>> {
             continue;
         }
         // The flags of a command keep their own line numbers.
-        is_open =
-            matches!(line.words[..], [key, ">" | ">-"] if !matches!(key, "command" | "entrypoint"));
+        is_open = matches!(line.words[..], [key, ">" | ">-"] if !matches!(key, "command" | "entrypoint"))
+            || matches!(line.words[..], ["value", "|" | "|-"]);
         if is_open {
             line.words.truncate(1);
         }
         folded.push(line);
     }
     folded
+}
+
+/// Makes `A 1` of a manifest's `name: A` and `value: 1`, on one line or two and in either order.
+fn join_variables(lines: Vec<Line<'_>>) -> Vec<Line<'_>> {
+    let mut joined: Vec<Line<'_>> = Vec::new();
+    for mut line in lines {
+        let Some(previous) = joined.last_mut().filter(|_| !line.is_item) else {
+            joined.push(line);
+            continue;
+        };
+        match (&previous.words[..], &line.words[..]) {
+            (["name", _], ["value" | "valueFrom", ..]) => previous.words.append(&mut line.words),
+            (["value", ..], ["name", _]) => {
+                line.words.append(&mut previous.words);
+                previous.words = line.words;
+            }
+            _ => joined.push(line),
+        }
+    }
+    for line in &mut joined {
+        let (mut words, mut rest) = (Vec::new(), &line.words[..]);
+        loop {
+            let (kept, after): (&[&str], _) = match *rest {
+                ["name", name, "value", ref after @ ..] => (&[name], after),
+                // What comes from elsewhere is as unknown as a variable of the shell.
+                ["name", name, "valueFrom", ref after @ ..] => (&[name, "$"], after),
+                ["value", value, "name", name, ref after @ ..] => (&[name, value], after),
+                [word, ref after @ ..] => (&[word], after),
+                [] => break,
+            };
+            words.extend_from_slice(kept);
+            rest = after;
+        }
+        line.words = words;
+    }
+    joined
 }
 
 /// Replaces each `*alias` by the words after its `&anchor`, and adds the lines below that.

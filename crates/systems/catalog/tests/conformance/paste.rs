@@ -268,6 +268,8 @@ fn accepts_pasted_etcdctl_commands() {
         (&["c1 $ etcdctl put \\\n> a \\\n> 1", "c1 get a"], "a\n1"),
         (&["c1 put a 1\nput b 2", "c1 get b"], "b\n2"),
         (&["c1 export ETCDCTL_API=3\nput a 1\nput a 2\nget a"], "a\n2"),
+        (&["c1 export ETCDCTL_API=3\nexport ETCDCTL_CACERT=ca.pem\netcdctl put a 1"], "OK"),
+        (&["c1 put a 1\nETCDCTL_API=\"3\"\nETCDCTL_KEY=k.pem etcdctl get a"], "a\n1"),
         (&["c1 put a \"“x” –y\"", "c1 get a"], "a\n“x” –y"),
         (&["c1 put it’s −5", "c1 get it’s"], "it’s\n−5"),
         (&["c1 put a 1 –lease=5"], "Error: etcdserver: requested lease not found"),

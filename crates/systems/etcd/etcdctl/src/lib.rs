@@ -12,6 +12,6 @@ mod reply;
 
 pub use command::{Command, Format, Invocation, OutputStyle, ParseError};
 pub use endpoint::member_name;
-pub use parse::{quote, reads_input};
+pub use parse::{is_setup, quote, reads_input};
 pub use print::CommandOutput;
 pub use reply::{Header, Health, Member, Reply, Status};

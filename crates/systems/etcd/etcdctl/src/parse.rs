@@ -10,7 +10,7 @@ mod txn;
 use mvcc::{Bytes, KeyRange, LeaseId};
 
 use self::flags::Arguments;
-pub use self::shell::{quote, reads_input};
+pub use self::shell::{is_setup, quote, reads_input};
 use self::table::CommandName;
 use crate::{Command, Format, Invocation, OutputStyle, ParseError, go};
 

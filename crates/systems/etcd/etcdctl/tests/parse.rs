@@ -113,3 +113,22 @@ fn errors_name_unsupported_features() {
         assert!(is_named, "{text}: {error}");
     }
 }
+
+#[test]
+fn variables_are_ignored_only_if_they_change_nothing() {
+    for (line, expected) in [
+        ("export ETCDCTL_API='3' ETCDCTL_CERT=$HOME/c.pem # TLS", Ok(true)),
+        ("ETCDCTL_INSECURE_TRANSPORT=false", Ok(true)),
+        ("ETCDCTL_API=3 get a", Ok(false)),
+        ("export ETCDCTL_KEY=k.pem;interrupt", Ok(false)),
+        ("export ETCDCTL_API=2", Err("ETCDCTL_API=2 is not simulated. Remove it")),
+        ("export ENDPOINTS=s2", Err("ENDPOINTS=s2 is not simulated. Remove it")),
+        (
+            "export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=s2",
+            Err("ETCDCTL_ENDPOINTS=s2 is not simulated. Remove it, or use --endpoints"),
+        ),
+    ] {
+        let read = synod_etcdctl::is_setup(line).map_err(|error| error.to_string());
+        assert_eq!(read, expected.map_err(str::to_owned), "{line}");
+    }
+}

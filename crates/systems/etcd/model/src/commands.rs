@@ -47,7 +47,8 @@ const SYNTAX: Syntax = Syntax {
             .is_some_and(|it| it.starts_with(|c: char| c.is_ascii_digit()))
     },
     rewrite: |_, line| {
-        let is_setup = line.text.eq_ignore_ascii_case("export ETCDCTL_API=3");
+        let is_setup =
+            !line.has_program && etcdctl::is_setup(line.text).map_err(|error| error.to_string())?;
         Ok(if is_setup { String::new() } else { line.text.to_owned() })
     },
 };

@@ -71,6 +71,41 @@ pub fn reads_input(line: &str) -> bool {
     is_txn(&argv.map(str::to_owned).collect::<Vec<_>>())
 }
 
+/// Whether this line only sets variables of the shell, as `export ETCDCTL_API=3` does.
+///
+/// # Errors
+/// If one of them might change what the later commands do.
+pub fn is_setup(line: &str) -> Result<bool, ParseError> {
+    let has_operator = unquoted(line).any(|(_, c)| "|&;".contains(c));
+    let words = shlex::split(line).filter(|_| !has_operator).unwrap_or_default();
+    let variables = match &words[..] {
+        [first, rest @ ..] if first.eq_ignore_ascii_case("export") => rest,
+        all if all.iter().all(|word| is_variable(word)) => all,
+        _ => return Ok(false),
+    };
+    reject_effects(variables)?;
+    Ok(!variables.is_empty())
+}
+
+/// Accepts only the assignments that change nothing here: version 3, and those of TLS.
+fn reject_effects(assignments: &[String]) -> Result<(), ParseError> {
+    for assignment in assignments {
+        // Each flag has a variable: that of `--insecure-transport` is `ETCDCTL_INSECURE_TRANSPORT`.
+        let lower = assignment.to_lowercase().replace('_', "-");
+        match lower.strip_prefix("etcdctl-").and_then(|flag| flag.split_once('=')) {
+            Some(("api", "3")) => {}
+            Some((flag, _)) if table::TLS.contains(&flag) => {}
+            Some((flag @ ("endpoints" | "write-out" | "hex"), _)) => {
+                return unsupported(format!(
+                    "{assignment} is not simulated. Remove it, or use --{flag}"
+                ));
+            }
+            _ => return unsupported(format!("{assignment} is not simulated. Remove it")),
+        }
+    }
+    Ok(())
+}
+
 fn is_variable(arg: &str) -> bool {
     arg.to_uppercase().starts_with("ETCDCTL_")
 }
@@ -93,7 +128,7 @@ fn without_all_endpoints(line: &str) -> String {
     line.to_owned()
 }
 
-/// Splits a line into arguments, dropping comments and `ETCDCTL_API=3`.
+/// Splits a line into arguments, dropping comments and the variables that have no effect.
 fn split_args(line: &str) -> Result<Vec<String>, ParseError> {
     let starts_comment = |&(index, c): &(usize, char)| c == '#' && line[..index].ends_with(' ');
     let line = &line[..unquoted(line).find(starts_comment).map_or(line.len(), |(index, _)| index)];
@@ -109,8 +144,6 @@ fn split_args(line: &str) -> Result<Vec<String>, ParseError> {
     }
     let Some(mut argv) = shlex::split(line) else { return unsupported("A quote is not closed") };
     let variables = argv.iter().take_while(|arg| is_variable(arg)).count();
-    if let Some(other) = argv.drain(..variables).find(|arg| arg.to_uppercase() != "ETCDCTL_API=3") {
-        return unsupported(format!("{other} is not simulated. Remove it, or use a flag"));
-    }
-    Ok(argv)
+    reject_effects(&argv[..variables])?;
+    Ok(argv.split_off(variables))
 }
