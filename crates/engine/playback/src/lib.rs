@@ -90,7 +90,8 @@ mod wording;
 mod write;
 
 pub use explain::causes::{
-    Cause, CauseKind, CauseSet, CauseTest, Causes, Decision, LastEvent, Necessity, Period, Subject,
+    Cause, CauseKind, CauseSet, CauseTest, Causes, Decision, FailedAttempt, LastEvent, Necessity,
+    Period, Subject,
 };
 pub use explain::difference::{Difference, first_difference};
 pub use input::control::{

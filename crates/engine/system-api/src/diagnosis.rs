@@ -147,7 +147,7 @@ pub(super) fn is_running(world: &World<Cluster>, node: NodeId) -> bool {
 }
 
 /// The running nodes that exchange messages with this one, including itself.
-fn contacts(world: &World<Cluster>, node: NodeId) -> NodeSet {
+pub(super) fn contacts(world: &World<Cluster>, node: NodeId) -> NodeSet {
     let running = world.hosts().map(|(other, _)| other).filter(|other| is_running(world, *other));
     running.filter(|other| *other == node || is_connected(world, node, *other)).collect()
 }

@@ -4,6 +4,7 @@
 use protocol::{NodeId, NodeSet};
 use sim::World;
 
+use super::diagnosis::contacts;
 use super::roles::{leaders, with_role};
 use crate::{Cluster, Role};
 
@@ -71,6 +72,43 @@ impl Requirement {
         Self::quorum(label.to_owned(), quorum, NodeSet::default(), exchange)
     }
 
+    /// The voters that `goal` needs, if none of those that a node reaches can gather them. No
+    /// timeout removes that obstacle. `noun` names the voters: `Sentinels`.
+    pub fn out_of_reach(
+        world: &World<Cluster>,
+        node: NodeId,
+        quorum: (NodeSet, u64),
+        [goal, noun]: [&str; 2],
+    ) -> Option<Self> {
+        let (voters, size) = quorum;
+        let reach = |voter: NodeId| contacts(world, voter).intersection(voters);
+        let best =
+            reach(node).iter().max_by_key(|voter| (reach(*voter).count(), *voter == node))?;
+        if size <= reach(best).count() {
+            return None;
+        }
+        let (total, name) = (voters.count(), world.display_name(best));
+        let hint = format!(
+            "{goal} needs {size} of the {total} {noun}. Waiting does not help while fewer are in reach."
+        );
+        let label = format!("Enough {noun} in reach");
+        let voters = Self::quorum(label, quorum, reach(best), Exchange::unsolicited("vote", &[]));
+        let voters = voters.with_obstacles(&|_| Some(format!("is cut off from {name}")));
+        Some(Self { hint: Some(hint), ..voters })
+    }
+
+    /// The same for the servers that elect a leader.
+    pub fn missing_quorum(world: &World<Cluster>, node: NodeId) -> Option<Self> {
+        let system = world.config().system;
+        // With flexible quorums, a leader needs fewer servers than an election.
+        let is_followed = |leader| system.status(world, leader).is_quorum(contacts(world, leader));
+        if leaders(world).intersection(contacts(world, node)).iter().any(is_followed) {
+            return None;
+        }
+        let mut quorums = system.effective_quorums(world).into_iter();
+        quorums.find_map(|quorum| Self::out_of_reach(world, node, quorum, ["A leader", "voters"]))
+    }
+
     /// Adds the obstacle of each node that has one.
     #[must_use]
     pub fn with_obstacles(mut self, obstacle: &dyn Fn(NodeId) -> Option<String>) -> Self {
@@ -83,6 +121,16 @@ impl Wait {
     /// A wait with one requirement.
     pub fn new(question: String, requirement: Requirement) -> Self {
         Self { question, requirements: vec![requirement], depends_on: NodeSet::default() }
+    }
+
+    /// Adds the quorum that this node cannot reach, if any. No other node's wait says more.
+    #[must_use]
+    pub fn with_missing_quorum(mut self, world: &World<Cluster>, node: NodeId) -> Self {
+        if let Some(quorum) = Requirement::missing_quorum(world, node) {
+            self.requirements.push(quorum);
+            self.depends_on = NodeSet::default();
+        }
+        self
     }
 
     /// A wait for one message from a server, which may in turn depend on its leader.
@@ -137,6 +185,7 @@ impl Wait {
         let is_deposed = |it| (!leaders.contains(it)).then(|| "no longer leads".to_owned());
         let question = format!("Why has {} no leader?", world.display_name(node));
         let depends_on = with_role(world, |role| role == Role::Candidate).take(1).collect();
-        Some(Self { depends_on, ..Self::new(question, requirement.with_obstacles(&is_deposed)) })
+        let wait = Self::new(question, requirement.with_obstacles(&is_deposed));
+        Some(Self { depends_on, ..wait }.with_missing_quorum(world, node))
     }
 }

@@ -1,6 +1,7 @@
 //! What "Why?" chooses to explain, and what it says about outcomes and the intervals of lanes.
 
 mod agreement;
+mod obstacles;
 
 use playback::{Causes, NextPausePoint, Seek, Simulation, StopReason, Subject};
 use run_format::{ClockMode, SavedRun};

@@ -2,12 +2,13 @@
 //! candidate: a fault, a lost message, a command, the injected bug or a setting.
 //!
 //! `subject` chooses what to explain, which is mostly a `period`. A [`CauseTest`] first records the
-//! run up to it (`record`, `decisions`). Then `search` asks for one replay after another, and `effect`
-//! tells whether the event occurs in it, for an interval by its `pattern`.
+//! run up to it (`record`, `decisions`, `attempts`). Then `search` asks for one replay after another,
+//! and `effect` tells whether the event occurs in it, for an interval by its `pattern`.
 //!
 //! Invariant: work is counted in steps, so a result depends neither on the machine nor on how the
 //! test was sliced.
 
+mod attempts;
 mod candidates;
 mod decisions;
 mod effect;
@@ -27,6 +28,8 @@ use run_format::{DisplayNames, SavedRun};
 use system_api::{Cluster, SystemRef};
 use verify::Run;
 
+use self::attempts::Attempts;
+pub use self::attempts::FailedAttempt;
 pub use self::decisions::Decision;
 use self::decisions::Decisions;
 use self::effect::Effect;
@@ -50,6 +53,7 @@ pub struct CauseTest {
     effect: Effect,
     record: Record,
     decisions: Decisions,
+    attempts: Attempts,
     /// The replay in progress. None once the test has ended.
     experiment: Option<Experiment>,
     /// What each finished trial has shown.
@@ -88,6 +92,7 @@ impl CauseTest {
             system,
             experiment: Experiment::open(system, &saved, &effect, purpose),
             decisions: Decisions::new(effect.period().map_or(0, Period::first_step)),
+            attempts: Attempts::default(),
             effect,
             record: Record::new(saved),
             results: BTreeMap::new(),
@@ -115,6 +120,7 @@ impl CauseTest {
                     Purpose::Recording(recorder) => {
                         recorder.observe(seen.run, step, seen.events, &mut self.record);
                         self.decisions.observe(seen);
+                        self.attempts.observe(seen);
                         self.effect.step <= seen.run.world().steps()
                     }
                     Purpose::Trial(_) => self.effect.is_violated_in(seen.run),
@@ -150,6 +156,11 @@ impl CauseTest {
     /// The latest decisions before the event, in order. Of those that repeat, it has only the first.
     pub fn decisions(&self) -> impl Iterator<Item = &Decision> {
         self.decisions.found.iter()
+    }
+
+    /// The elections and view changes that failed before the event, in order.
+    pub fn failed_attempts(&self) -> &[FailedAttempt] {
+        &self.attempts.failed
     }
 
     /// The result. None until the test has ended.

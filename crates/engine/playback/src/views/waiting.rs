@@ -6,9 +6,12 @@ use std::rc::Rc;
 
 use protocol::{NodeId, NodeSet};
 use scene::PacketKind;
-use sim::{LossReason, PacketState, World};
+use sim::{LossReason, PacketState, Sentence, World, sentence};
 use system_api::{Cluster, Exchange, Requirement, Wait};
 use view_model::{Need, StepRecord, Transmission, Waiting, loss_text};
+
+use super::Inspector;
+use super::step_records::StepRecords;
 
 /// How many steps are searched for the missing messages.
 pub(crate) const LOOK_BACK: u64 = 1_024;
@@ -66,13 +69,52 @@ pub(crate) fn explain(
     }
     needs.extend(wait.requirements.iter().map(|it| need(world, records, node, it, &mut steps)));
     for other in wait.depends_on.iter().filter(|other| *other != node) {
-        let wait = world.config().system.wait(world, other);
-        for mut it in wait.into_iter().flat_map(|wait| wait.requirements) {
+        for mut it in requirements_behind(world, node, other) {
             it.label = format!("{}, at {}", it.label, world.display_name(other));
             needs.push(need(world, records, other, &it, &mut steps));
         }
     }
     Waiting { question: wait.question, needs, steps }
+}
+
+/// What a server needs before it can answer this node.
+fn requirements_behind(world: &World<Cluster>, node: NodeId, server: NodeId) -> Vec<Requirement> {
+    let system = world.config().system;
+    if let Some(wait) = system.wait(world, server) {
+        return wait.requirements;
+    }
+    // A read leaves nothing in the log to wait for, but a server that sits on it may lack a quorum.
+    let is_under_way = |from, to| world.packets_on_link(from, to).next().is_some();
+    let is_voting = !system.status(world, server).voters.is_empty();
+    if !is_voting || is_under_way(node, server) || is_under_way(server, node) {
+        return Vec::new();
+    }
+    Requirement::missing_quorum(world, server).into_iter().collect()
+}
+
+impl Inspector<'_> {
+    /// What each of these candidates still lacked just before a past step. The steps ascend, so that
+    /// they share their records.
+    pub fn shortfalls(&self, candidates: &[(u64, NodeId)]) -> Vec<Option<Sentence>> {
+        let mut recorded = StepRecords::default();
+        let shortfall = |&(step, node): &(u64, NodeId)| {
+            let previous = step.checked_sub(1)?;
+            let replay = self.timeline.replay_before(previous).skip_to(previous)?;
+            let world = replay.world();
+            let wait = self.system.wait(world, node)?;
+            let records = recorded.get(self.timeline, step.saturating_sub(LOOK_BACK)..=previous);
+            wait.requirements.iter().find_map(|requirement| {
+                let Need { is_met, text, details } =
+                    need(world, &records, node, requirement, &mut BTreeSet::new());
+                let verb = if requirement.need == 1 { " is missing" } else { "" };
+                let details = details.join(" ");
+                (!is_met).then(|| {
+                    sentence!(world, "{} has not succeeded. {text}{verb}. {details}", node)
+                })
+            })
+        };
+        candidates.iter().map(shortfall).collect()
+    }
 }
 
 /// Explains one requirement of a node, and adds the steps that it mentions to `steps`.

@@ -12,7 +12,7 @@ use crate::given_state::saved;
 use crate::harness::{Deployment, MS, Sim, assert_all_systems, scenario};
 
 /// What a node needs at this time, with the details.
-fn needs(run: &SavedRun, at_ms: u64, name: &str) -> String {
+pub(super) fn needs(run: &SavedRun, at_ms: u64, name: &str) -> String {
     let mut sim = Sim::open(run);
     sim.seek(Seek::To(at_ms * MS));
     let node = sim.0.setup().config().roster.node(name).unwrap();
@@ -22,7 +22,7 @@ fn needs(run: &SavedRun, at_ms: u64, name: &str) -> String {
 }
 
 #[track_caller]
-fn assert_in_order(text: &str, parts: &[&str]) {
+pub(super) fn assert_in_order(text: &str, parts: &[&str]) {
     let mut rest = text;
     for part in parts {
         (_, rest) = rest.split_once(part).unwrap_or_else(|| panic!("no “{part}” in order: {text}"));
@@ -268,7 +268,7 @@ fn silent_node_has_sent_no_reply() {
 }
 
 /// The explanation of a node or a lane at this time.
-fn about(run: &SavedRun, at_ms: u64, name: &str) -> String {
+pub(super) fn about(run: &SavedRun, at_ms: u64, name: &str) -> String {
     let mut sim = Sim::open(run);
     sim.seek(Seek::To(at_ms * MS));
     let question = Question::about(&sim.0.timeline().lanes(), name).unwrap();

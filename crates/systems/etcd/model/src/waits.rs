@@ -39,5 +39,6 @@ fn contender_wait(world: &World<Cluster>, id: NodeId, endpoint: NodeId) -> Optio
         hint: Some(format!("The key is deleted when {owner} releases it or its lease expires.")),
         ..Requirement::any("The deletion of the key before its own", [endpoint], DELETION)
     };
-    Some(Wait::new(format!("Why is it not the turn of {}?", world.display_name(id)), requirement))
+    let question = format!("Why is it not the turn of {}?", world.display_name(id));
+    Some(Wait::new(question, requirement).with_missing_quorum(world, id))
 }

@@ -45,21 +45,25 @@ fn former_leader(world: &World<Cluster>, winner: NodeId) -> Option<NodeId> {
 fn lost_election<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Option<Data> {
     let own = server::<T>(world, node)?;
     let raft::Role::Candidate { tally, .. } = own.role() else { return None };
-    let stands =
-        |raft: &Raft<T::Op>| raft.term() == own.term() && raft.voted_for() == Some(raft.id());
-    let candidates: Vec<_> = servers::<T>(world).filter(|(_, raft)| stands(raft)).collect();
-    // Without a quorum in reach, the rivals are not why it fails.
-    if candidates.len() > 1
-        && is_majority::<T>(own, reachable(world, node))
-        && !candidates.iter().any(|(_, raft)| can_win::<T>(world, raft))
-    {
-        let rivals: NodeSet =
-            candidates.iter().map(|(id, _)| *id).filter(|id| *id != node).collect();
+    if let Some(mut rivals) = split_vote::<T>(world, own) {
+        rivals.remove(node);
         return Some(data! { rivals: rivals });
     }
     let has_lost = tally.result(own.configuration(), own.quorum_rule()) == VoteResult::Lost;
     let servers = own.configuration().voters().count();
     has_lost.then(|| data! { by_majority: 2 * tally.refused().count() > servers })
+}
+
+/// The candidates in the term of this one, if there are several and none of them can win.
+pub(crate) fn split_vote<T: HasRaft>(world: &World<Cluster>, own: &Raft<T::Op>) -> Option<NodeSet> {
+    let stands =
+        |raft: &Raft<T::Op>| raft.term() == own.term() && raft.voted_for() == Some(raft.id());
+    let candidates: Vec<_> = servers::<T>(world).filter(|(_, raft)| stands(raft)).collect();
+    // Without a quorum in reach, the rivals are not why it fails.
+    let is_split = candidates.len() > 1
+        && is_majority::<T>(own, reachable(world, own.id()))
+        && !candidates.iter().any(|(_, raft)| can_win::<T>(world, raft));
+    is_split.then(|| candidates.iter().map(|(id, _)| *id).collect())
 }
 
 /// Whether a candidate has a majority if every free server in its reach votes for it.

@@ -1,11 +1,12 @@
 //! What a Raft server waits for.
 
 use protocol::{NodeId, NodeSet};
-use raft::{Bug, Raft, Role, Tally};
+use raft::{Bug, Raft, Role, Tally, log};
 use sim::World;
 use system_api::{Cluster, Exchange, Requirement, Wait};
 
-use crate::has_raft::{HasRaft, server};
+use crate::has_raft::{HasRaft, server, servers};
+use crate::key_notes::split_vote;
 use crate::quorum::replicas;
 
 const VOTE: Exchange =
@@ -26,12 +27,13 @@ pub fn wait<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
     let is_pending = index <= raft.log().len();
     let uncommitted = format!("Why has {name} not committed entry {index}?");
     let election = |label: String, tally: &Tally, exchange| {
-        let denied = |voter| tally.refused().contains(voter).then(|| "denied its vote".to_owned());
+        let denied =
+            |voter| tally.refused().contains(voter).then(|| denial::<T>(world, raft, voter));
+        let hint = split::<T>(world, raft);
         let parts = quorums::<T>(raft, &label, tally.granted(), exchange).into_iter();
-        (
-            format!("Why is {name} not the leader?"),
-            parts.map(|it| it.with_obstacles(&denied)).collect(),
-        )
+        let parts =
+            parts.map(|part| Requirement { hint: hint.clone(), ..part.with_obstacles(&denied) });
+        (format!("Why is {name} not the leader?"), parts.collect())
     };
     let (question, requirements) = match raft.role() {
         Role::Candidate { tally, .. } => election(format!("Votes in term {term}"), tally, VOTE),
@@ -49,6 +51,44 @@ pub fn wait<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
         }
     };
     Some(Wait { question, requirements, depends_on: NodeSet::default() })
+}
+
+/// That a voter has denied a candidate its vote, with the reason if its state still shows one.
+fn denial<T: HasRaft>(world: &World<Cluster>, candidate: &Raft<T::Op>, voter: NodeId) -> String {
+    let denied = "denied its vote";
+    let Some(raft) = server::<T>(world, voter) else { return denied.to_owned() };
+    let config = T::raft_config(world.config());
+    // The log goes first, because it is an obstacle in the next term too.
+    if config.is_log_behind(log::last(candidate.log()), log::last(raft.log())) {
+        return format!("{denied}: its own log is more up to date");
+    }
+    // A pre-vote is about the next term, in which nobody has voted.
+    let is_same_term = raft.term() == candidate.term() && !is_pre_candidate::<T>(candidate);
+    match raft.voted_for().filter(|_| is_same_term) {
+        Some(choice) if choice == voter => "has voted for itself".to_owned(),
+        Some(choice) => format!("has voted for {}", world.display_name(choice)),
+        None => denied.to_owned(),
+    }
+}
+
+/// The result of a candidate's term, if it is a split vote.
+fn split<T: HasRaft>(world: &World<Cluster>, own: &Raft<T::Op>) -> Option<String> {
+    if is_pre_candidate::<T>(own) {
+        return None;
+    }
+    let candidates = split_vote::<T>(world, own)?;
+    let votes = |candidate| {
+        let voters = servers::<T>(world)
+            .filter(|(_, raft)| raft.term() == own.term() && raft.voted_for() == Some(candidate));
+        voters.count().to_string()
+    };
+    let score = candidates.iter().map(votes).collect::<Vec<_>>().join(" to ");
+    let names = world.config().roster.names(candidates.iter());
+    Some(format!("The votes are split {score} between {names}."))
+}
+
+fn is_pre_candidate<T: HasRaft>(raft: &Raft<T::Op>) -> bool {
+    matches!(raft.role(), Role::PreCandidate { .. })
 }
 
 /// What a leader needs to commit the entry at `index`.

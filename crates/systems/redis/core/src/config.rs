@@ -163,6 +163,11 @@ impl Config {
         majority(self.sentinels.into()).max(self.quorum.into())
     }
 
+    /// The timeout that a client gives `WAIT`, which leaves time for the reply.
+    pub const fn wait_timeout(&self) -> Micros {
+        Micros(self.timeout.0 / 2)
+    }
+
     /// The time between two pings, of Sentinels and of masters.
     pub fn ping_interval(&self) -> Micros {
         self.down_after.min(Micros::from_millis(1_000))

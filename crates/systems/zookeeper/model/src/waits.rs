@@ -48,6 +48,7 @@ fn client_wait(world: &World<Cluster>, node: NodeId, client: &Client) -> Option<
                     .then(|| "serves no clients while it looks for a leader".to_owned())
             };
             Wait::new(question, requirement.with_obstacles(&is_looking))
+                .with_missing_quorum(world, node)
         }),
     }
 }
@@ -67,7 +68,8 @@ fn lock_wait(
         ),
         ..Requirement::any(&format!("The deletion of {path}"), [server], DELETION)
     };
-    Some(Wait::new(format!("Why is it not the turn of {}?", world.display_name(node)), requirement))
+    let question = format!("Why is it not the turn of {}?", world.display_name(node));
+    Some(Wait::new(question, requirement).with_missing_quorum(world, node))
 }
 
 fn server_wait(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<Wait> {
@@ -88,11 +90,15 @@ fn server_wait(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<
             let has_quorum =
                 requirement.need <= requirement.have.intersection(requirement.from).count();
             let mut wait = Wait::new(format!("Why has {name} no leader?"), requirement);
-            wait.requirements.extend(has_quorum.then(|| Requirement {
+            if !has_quorum {
+                return Some(wait);
+            }
+            wait.requirements.push(Requirement {
                 hint: Some("It waits briefly in case a better vote arrives.".to_owned()),
                 ..Requirement::any("The end of the election", [], VOTE)
-            }));
-            wait
+            });
+            // Those that have voted may be gone by now.
+            wait.with_missing_quorum(world, node)
         }
         Role::Following(following) => {
             let exchange = match following.phase {

@@ -178,7 +178,9 @@ impl Inquiry {
         let causes = self.test().and_then(CauseTest::causes);
         let tested = causes.as_ref().and_then(Causes::step_numbers);
         let decisions = self.test().into_iter().flat_map(CauseTest::decisions).collect();
-        let story = Story { diagram, tested: tested.as_deref(), decisions, simulation };
+        let failed_attempts = self.test().map(CauseTest::failed_attempts).unwrap_or_default();
+        let story =
+            Story { diagram, tested: tested.as_deref(), decisions, failed_attempts, simulation };
         let mut explanation = match subject {
             Subject::Violation(step) => story.of_violation(*step),
             Subject::Event(step) => match History(diagram).get(*step) {

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use playback::{Decision, Fate, Period, Simulation};
+use playback::{Decision, FailedAttempt, Fate, Period, Simulation};
 use protocol::NodeId;
 use scene::Order;
 use view_model::{
@@ -22,6 +22,8 @@ use crate::diagram::Diagram;
 /// The most timeouts in a story, and the most other decisions of the servers.
 const TIMEOUTS_MAX: usize = 3;
 const TURNING_POINTS_MAX: usize = 2;
+/// The most failed elections in a story: the first ones, and the last.
+const FAILED_ATTEMPTS_MAX: usize = 3;
 /// The most faults during a period that are steps without being causes. The latest are kept.
 const OTHER_FAULTS_MAX: usize = 12;
 /// The most lost messages that are added to the steps of a violation: one for each way of a link.
@@ -34,6 +36,7 @@ pub(super) struct Story<'a> {
     /// The steps of the causes. None while they are untested.
     pub(super) tested: Option<&'a [u64]>,
     pub(super) decisions: Vec<&'a Decision>,
+    pub(super) failed_attempts: &'a [FailedAttempt],
     pub(super) simulation: &'a Simulation,
 }
 
@@ -87,6 +90,8 @@ impl Story<'_> {
         reasons.retain(|it| it.note.is_none() || listed.insert((it.step, it.note)));
         let event = closing.take_if(|_| !period.is_lasting() && !period.is_trouble());
         reasons.extend(closing.filter(|it| steps.contains(&it.step)));
+        // The failure of one attempt precedes the start of the next, which has the same step.
+        reasons.splice(..0, self.failed_elections(period, &steps));
         reasons.order_by_key(|it| it.step);
         Explanation {
             title: period.title(),
@@ -267,6 +272,35 @@ impl Story<'_> {
 
     fn timeouts(&self) -> impl Iterator<Item = &Decision> {
         self.decisions.iter().copied().filter(|decision| decision.timer.is_some())
+    }
+
+    /// Why the elections in these steps left the servers without a leader.
+    fn failed_elections(&self, period: &Period, steps: &RangeInclusive<u64>) -> Vec<Reason> {
+        let inspector = self.simulation.inspector();
+        let Some(leaders) = period.lanes().get(&Topic::Leader) else { return Vec::new() };
+        // The diagnosis is in the title, and each attempt would only repeat it.
+        if period.is_ongoing() && period.is_trouble() && inspector.diagnosis().is_some() {
+            return Vec::new();
+        }
+        let matters = |attempt: &&FailedAttempt| {
+            let interval = leaders.at(attempt.at_us);
+            steps.contains(&attempt.step)
+                && interval.is_some_and(|interval| interval.value == LaneValue::Nobody)
+        };
+        let mut all = self.failed_attempts.iter().filter(matters);
+        let mut told: Vec<_> = all.by_ref().take(FAILED_ATTEMPTS_MAX - 1).collect();
+        told.extend(all.next_back());
+        let candidates: Vec<_> = told.iter().map(|attempt| (attempt.step, attempt.node)).collect();
+        let shortfalls = told.iter().zip(inspector.shortfalls(&candidates));
+        let reasons = shortfalls.filter_map(|(attempt, text)| {
+            Some(Reason {
+                step: attempt.step,
+                at_us: attempt.at_us,
+                text: text?,
+                ..Reason::default()
+            })
+        });
+        reasons.collect()
     }
 
     /// Adds what the servers decided while their clients were in trouble. The clients' own steps

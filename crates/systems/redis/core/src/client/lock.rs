@@ -156,7 +156,7 @@ impl Client {
             if command_id.purpose == Purpose::Acquire && self.config.fencing == Fencing::On {
                 self.request(Purpose::Fence, &["INCR", FENCE_KEY], out);
             } else if command_id.purpose != Purpose::Wait && 0 < self.config.wait_replicas {
-                let timeout = millis(Micros(self.config.timeout.0 / 2));
+                let timeout = millis(self.config.wait_timeout());
                 let replicas = self.config.wait_replicas.to_string();
                 self.request(Purpose::Wait, &["WAIT", &replicas, &timeout], out);
             } else {
