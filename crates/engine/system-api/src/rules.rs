@@ -23,8 +23,10 @@ use crate::{Cluster, Config, Note, NoteData, Sentences, data};
 ///   holds. After a title it leaves out the rule. Commas separate the conditions. Each has terms
 ///   that must all hold, separated by spaces: `key=value` or `key!=value`, for a setting or for
 ///   `system`. A term about a setting that the system lacks does not hold, and neither does `used`,
-///   which marks what only a command brings about. A line that a note reports, or that the injected
-///   bug changes, is never left out.
+///   which marks what only a command brings about. A line that a note reports is never left out,
+///   and neither are all the lines that the injected bug changes.
+/// - `+ titles` ends the rules of a system that builds on another, whose files follow. Of their
+///   rules it keeps those with these titles, and treats the others as `used`.
 ///
 /// Otherwise the matching pattern with the most conditions wins, and then the first. Every line of
 /// its rule that has this pattern is taken.
@@ -41,6 +43,8 @@ struct Rule {
     source: &'static str,
     /// When it is in force; empty for always.
     conditions: &'static str,
+    /// Whether it belongs to another system, and this one has not asked for it with `+`.
+    is_unlisted: bool,
     lines: Vec<Line>,
 }
 
@@ -116,12 +120,32 @@ impl Rules {
         lines.flat_map(|line| line.bugs).map(|(name, _)| name).collect()
     }
 
+    /// The lines that this bug changes, as the correct protocol has them.
+    pub fn changed_by(self, bug: &str) -> Vec<&'static str> {
+        let lines = self.parse().into_iter().flat_map(|rule| rule.lines);
+        let changed = lines.filter(|line| line.bugs.iter().any(|(name, _)| *name == bug));
+        changed.map(|line| line.code).collect()
+    }
+
     /// The errors that can be found without running a system with these sentences. One is a note in
     /// the event log that may have no rule.
     pub fn errors(self, sentences: Sentences) -> Vec<String> {
         let (rules, mut errors) = (self.parse(), Vec::new());
         for rule in &rules {
             errors.extend(rule.errors(sentences).map(|it| format!("{}: {it}", rule.title)));
+        }
+        let lines = self.0.iter().flat_map(|file| file.lines());
+        let borrowed = lines.filter_map(|line| line.strip_prefix("+ "));
+        for title in borrowed.flat_map(|titles| titles.split(", ")) {
+            if rules.iter().all(|rule| rule.title != title) {
+                errors.push(format!("unknown rule {title}"));
+            }
+        }
+        // The page tells rules apart by their titles.
+        for (index, rule) in rules.iter().enumerate() {
+            if rules[..index].iter().any(|earlier| earlier.title == rule.title) {
+                errors.push(format!("two rules are called {}", rule.title));
+            }
         }
         let has_rule = |note| rules.iter().flat_map(Rule::cases).any(|it| covers(it.pattern, note));
         let missing = sentences.listed_notes().filter(|note| !has_rule(note));
@@ -144,24 +168,39 @@ impl Rules {
         };
         let cases = rule.cases().filter(is_active).filter(|it| it.pattern == chosen.pattern);
         let rationale = cases.map(|it| note.fill_text(it.rationale, names)).collect();
-        Some(Pseudocode { rationale, ..rule.show(variant, &values_of) })
+        Some(Pseudocode { rationale, ..rule.show(variant, &values_of, |line| line.is_reported) })
     }
 
     /// The rules that are in force.
     fn all(self, variant: Variant<'_>) -> Vec<Pseudocode> {
-        let mut rules: Vec<_> =
-            self.parse().iter().map(|rule| rule.show(variant, &|_| None)).collect();
-        rules.retain(|rule| !rule.lines.is_empty());
-        rules
+        let written = self.parse();
+        let show_all = |is_needed: fn(&CodeLine) -> bool| {
+            let rules = written.iter().map(|rule| rule.show(variant, &|_| None, is_needed));
+            rules.filter(|rule| !rule.lines.is_empty()).collect::<Vec<_>>()
+        };
+        let rules = show_all(|_| false);
+        if variant.injected.is_none() || rules.iter().any(Pseudocode::has_bug) {
+            return rules;
+        }
+        // The bug is in a part that only a command brings about.
+        show_all(|line| line.bug.is_some())
     }
 
     fn parse(self) -> Vec<Rule> {
         let mut rules = Vec::new();
+        let mut borrowed: Option<&str> = None;
         for text in self.0.iter().flat_map(|file| file.lines()).filter(|it| !it.is_empty()) {
             let mut parts = text.split('\t');
             let [first, second, third] = std::array::from_fn(|_| parts.next().unwrap_or_default());
             if let Some(title) = first.strip_prefix("# ") {
-                rules.push(Rule { title, source: second, conditions: "", lines: Vec::new() });
+                let is_unlisted =
+                    borrowed.is_some_and(|titles| titles.split(", ").all(|kept| kept != title));
+                let lines = Vec::new();
+                rules.push(Rule { title, source: second, conditions: "", is_unlisted, lines });
+                continue;
+            }
+            if let Some(titles) = first.strip_prefix("+ ") {
+                borrowed = Some(titles);
                 continue;
             }
             let rule = rules.last_mut().expect("a file begins with a title");
@@ -189,17 +228,20 @@ impl Rules {
 }
 
 impl Rule {
-    /// The lines that a run has. `values_of` has a value for those that a note reports.
+    /// The lines that a run has. `values_of` has a value for those that a note reports, and
+    /// `is_needed` keeps a line whatever its conditions.
     fn show(
         &self,
         variant: Variant<'_>,
         values_of: &dyn Fn(&Line) -> Option<String>,
+        is_needed: fn(&CodeLine) -> bool,
     ) -> Pseudocode {
         let mut lines: Vec<CodeLine> =
             self.lines.iter().map(|line| line.show(variant, values_of(line))).collect();
         let is_taken = with_enclosing(&lines, |line| line.is_reported);
-        let is_needed = with_enclosing(&lines, |line| line.is_reported || line.bug.is_some());
-        let is_on = variant.satisfies(self.conditions) || is_needed.contains(&true);
+        let is_needed = with_enclosing(&lines, is_needed);
+        let is_in_force = !self.is_unlisted && variant.satisfies(self.conditions);
+        let is_on = is_in_force || is_needed.contains(&true);
 
         // The depth of the line that is being left out, with those nested in it.
         let mut left_out_depth = None;
@@ -347,6 +389,16 @@ compact the log
     }
 
     #[test]
+    fn keeps_named_rules_of_another_system() {
+        const FILES: &[&str] = &["# Own\t§1\nserve\n+ Timeout", VOTING.0[0], EXTENDED.0[0]];
+        let rules = Rules(FILES);
+        let titles: Vec<_> = rules.all(PLAIN).iter().map(|rule| rule.title).collect();
+        assert_eq!(titles, ["Own", "Timeout"]);
+        let note = NoteData::new("granted", data! { term: 2 });
+        assert_eq!(rules.apply(&note, PLAIN, &|_| String::new()).unwrap().lines.len(), 6);
+    }
+
+    #[test]
     fn reported_line_is_shown_with_its_removal_first() {
         let note = NoteData::new("denied", data! { term: 2 });
         let wait = &EXTENDED.apply(&note, PLAIN, &|_| String::new()).unwrap().lines[2];
@@ -354,7 +406,7 @@ compact the log
         assert_eq!(wait.changed_by, ["no-wait", "impatient"]);
     }
 
-    fn text(code: &'static str, voted: Option<&str>, bug: Option<&str>) -> Option<String> {
+    fn text(code: &'static str, voted: Option<&str>, bug: Option<&'static str>) -> Option<String> {
         let note = NoteData::new(code, data! { term: 2, voted: voted });
         let rule = VOTING.apply(&note, Variant { injected: bug, ..PLAIN }, &|_| String::new())?;
         Some(format!("{}|{rule}", rule.rationale))
@@ -388,12 +440,15 @@ compact the log
     #[test]
     fn reports_each_error() {
         let files = &["won\troutine\twins.\t\nlost\troutine\tloses.\t\nidle\tsilent\tidles.\t"];
-        let rules = Rules(&["# Winning\n        win\n> won\t{term\n> wno"]);
+        let rules =
+            Rules(&["# Winning\n        win\n> won\t{term\n> wno\n+ Losing\n# Winning\t§1"]);
         let expected = [
             "Winning: no source",
             "Winning: “win” is nested too deeply",
             "Winning: malformed placeholder for won",
             "Winning: unknown note wno",
+            "unknown rule Losing",
+            "two rules are called Winning",
             "no rule for lost",
         ];
         assert_eq!(rules.errors(Sentences { files, bug_notes: &[] }), expected);
