@@ -21,6 +21,7 @@ mod outages;
 mod paste;
 mod progress;
 mod rules;
+mod rules_panel;
 mod scripts;
 mod stalls;
 mod verdicts;
