@@ -43,7 +43,8 @@ fn file_is_read_as_it_was_written() {
         ("raft", "logs = ['1:a 1:b 1:c', '2:d 2:e', '2:d 2:e']", "s2 and s3 can win", ""),
         ("raft", "logs = '1 1 2, 1 1, 1,'", "s1 and s2 can win", "end with server 3?"),
         ("raft", "logs = '1 1, 1 1,'\nservers = 3", "s1 and s2 can win", ""),
-        ("raft", "logs = \"1 1\\n2, 2 2\"", "s2 and s3 can win", "Are these 3 servers?"),
+        ("raft", "logs = \"1 1\\n2, 2 2\"", "s2 and s3 can win", "line 2: Does this line hold 2 servers?"),
+        ("paxos", "accepted = '1.1 x, 2.2 ?,'\nservers = 3", "proposes ? or x", "Is “?” a value?"),
         ("paxos", "accepted = ['7 x', '⊥', '9 y', '7 x', '5 x']", "proposes y or x", ""),
         ("paxos", "accepted = ['1.1 x', '2.2 -', '-']", "proposes - or x", "only an accepted proposal"),
     ];
@@ -56,6 +57,15 @@ fn file_is_read_as_it_was_written() {
         assert!(run.stderr.contains(warning), "{setting}: {}", run.stderr);
         assert_eq!(run.stderr.is_empty(), warning.is_empty(), "{setting}: {}", run.stderr);
     }
+}
+
+#[test]
+fn warning_explains_the_refusal_of_a_misread_table() {
+    let logs = "Name\t1\t2\t3\nS1\t1\t1\t2\nS2\t1\t1\nS3\t1\t1\t3";
+    let run = synod(&["run", "-"], &format!("system = 'raft'\nconfig = {{ logs = {logs:?} }}"));
+    let question = "`logs`, line 1: Does this line hold the indexes?";
+    let stderr = run.assert_status(2).stderr;
+    assert!(stderr.contains(question), "{stderr}");
 }
 
 #[test]

@@ -3,13 +3,17 @@
 //! A run stores the state as one setting, with a *row* for each server: `1 1 2, 1, -`. This module
 //! only finds the rows, and their system checks them. It never sees a link, which has that form.
 //!
-//! Invariant: no server is added, dropped or moved without a [`Reading::doubt`] or an error.
+//! Invariant: a text that can mean two things, or that leaves the notations of the manual, has a
+//! [`Reading::doubt`] or an error. The dialog stops at a doubt. A file opens with it as a warning, so
+//! a doubt never changes the rows.
 
 mod line;
+mod listed;
 #[cfg(test)]
 mod tests;
 
 use self::line::{Header, Label};
+use self::listed::Layout;
 use crate::check::TEXT_MAX;
 use crate::text::normalize_newlines;
 
@@ -32,8 +36,29 @@ pub enum Notation {
 pub struct Reading {
     /// In the order of their servers.
     pub rows: Vec<Row>,
-    /// The first place that can mean something else, as a question. The rows take it to be so.
-    pub doubt: Option<Remark>,
+    /// The most pressing reason why the rows may not be what the text means.
+    pub doubt: Option<Doubt>,
+}
+
+/// A place that can mean something else, or that is in no notation of the manual.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Doubt {
+    /// Its line, and a question or what to enter.
+    pub remark: Remark,
+    kind: Kind,
+}
+
+/// What settles a doubt. The most pressing kind comes first.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Kind {
+    /// A row may be the header, which would explain all other doubts. Yes replaces it by this line.
+    Header(String),
+    /// Only another text will do.
+    Refusal,
+    /// The text can mean two things. Yes takes the rows as they were read.
+    Question,
+    /// The same, for a line that is merely written in another way.
+    Spelling,
 }
 
 /// What one server has on disk.
@@ -44,6 +69,9 @@ pub struct Row {
     /// Its stored form.
     pub text: String,
     label: Option<Label>,
+    /// The row as it was written, and the offset at which its label ends.
+    source: String,
+    content_start: usize,
 }
 
 /// An error or a question about one line.
@@ -86,12 +114,32 @@ impl Notation {
 
     /// Writes stored rows with a label on each line, which leaves no doubt about their servers.
     pub fn write(self, rows: &[&str]) -> String {
-        let letter = match self {
-            Self::Logs => 's',
-            Self::Acceptors => 'a',
-        };
-        let lines = (1..).zip(rows).map(|(number, row)| format!("{letter}{number}: {row}"));
+        let lines = (1..).zip(rows).map(|(number, row)| self.label(number) + row);
         lines.collect::<Vec<_>>().join("\n")
+    }
+
+    fn label(self, number: usize) -> String {
+        match self {
+            Self::Logs => format!("s{number}: "),
+            Self::Acceptors => format!("a{number}: "),
+        }
+    }
+
+    /// The text that answers the doubt about a text with yes, if that doubt is a question.
+    pub fn confirm(self, text: &str, reading: &Reading) -> Option<String> {
+        let Doubt { remark, kind } = reading.doubt.as_ref()?;
+        match kind {
+            Kind::Header(header) => {
+                let text = normalize_newlines(text);
+                let mut lines: Vec<&str> = text.lines().collect();
+                *lines.get_mut(remark.line)? = header;
+                Some(lines.join("\n"))
+            }
+            Kind::Question | Kind::Spelling if !reading.rows.is_empty() => {
+                Some(self.write(&reading.texts()))
+            }
+            Kind::Refusal | Kind::Question | Kind::Spelling => None,
+        }
     }
 
     /// Reads a text with a line for each server, or with commas between the servers.
@@ -106,11 +154,14 @@ impl Notation {
             let next = lines.get(index + 1).copied().unwrap_or_default();
             if text.trim().is_empty() {
                 reader.blank_lines.push((index, has_cells && text.contains('\t')));
-            } else if !line::is_decoration(text) && !reader.skip_header(index, text, next)? {
+            } else if line::is_decoration(text) {
+                reader.decorations.push((index, text.trim().to_owned()));
+            } else if !reader.skip_header(index, text, next)? {
                 reader.add_line(index, text)?;
             }
         }
         reader.settle_blank_lines();
+        reader.doubt_decorations();
         reader.doubt_first_row();
         reader.finish()
     }
@@ -137,6 +188,12 @@ impl Reading {
     }
 }
 
+impl Doubt {
+    fn new(kind: Kind, line: usize, message: String) -> Self {
+        Self { remark: Remark { line, message }, kind }
+    }
+}
+
 fn check_length(bytes: usize) -> Result<(), Remark> {
     if INPUT_MAX < bytes {
         let message = format!("This text has {bytes} bytes; shorten it to {INPUT_MAX}");
@@ -147,8 +204,13 @@ fn check_length(bytes: usize) -> Result<(), Remark> {
 
 struct Reader {
     notation: Notation,
-    reading: Reading,
+    rows: Vec<Row>,
+    doubts: Vec<Doubt>,
     header: Option<Header>,
+    /// The index and the text of each line that was skipped as a header.
+    header_lines: Vec<(usize, String)>,
+    /// The same for rules, fences and lone brackets.
+    decorations: Vec<(usize, String)>,
     is_one_line: bool,
     /// Whether the last line had only a label, so that its content may follow.
     awaits_content: bool,
@@ -160,8 +222,11 @@ impl Reader {
     fn new(notation: Notation) -> Self {
         Self {
             notation,
-            reading: Reading::default(),
+            rows: Vec::new(),
+            doubts: Vec::new(),
             header: None,
+            header_lines: Vec::new(),
+            decorations: Vec::new(),
             is_one_line: false,
             awaits_content: false,
             blank_lines: Vec::new(),
@@ -169,12 +234,12 @@ impl Reader {
     }
 
     fn doubt(&mut self, line: usize, message: String) {
-        self.reading.doubt.get_or_insert(Remark { line, message });
+        self.doubts.push(Doubt::new(Kind::Question, line, message));
     }
 
     /// Returns whether this line is a header, which only a line above all servers can be.
     fn skip_header(&mut self, line: usize, text: &str, next: &str) -> Result<bool, Remark> {
-        if !self.reading.rows.is_empty() {
+        if !self.rows.is_empty() {
             return Ok(false);
         }
         let Some(header) = self.notation.header(text, next) else { return Ok(false) };
@@ -183,6 +248,7 @@ impl Reader {
             return Err(Remark { line, message });
         }
         self.header = Some(header);
+        self.header_lines.push((line, text.to_owned()));
         self.blank_lines.clear();
         Ok(true)
     }
@@ -204,8 +270,20 @@ impl Reader {
             self.doubt(line, format!("Does the list end with server {count}? {advice}"));
         } else if rows.contains(&"") {
             self.doubt(line, "Is the gap in this list a server? Write a dash for it".to_owned());
+        } else if !self.is_one_line || line::squeezed(text) != line::squeezed(&rows.join(",")) {
+            let servers = if count == 1 { "one server" } else { &format!("{count} servers") };
+            let advice = "Separate the servers by lines or by commas alone";
+            self.doubt(line, format!("Does this line hold {servers}? {advice}"));
         }
-        rows.iter().try_for_each(|row| self.add_row(line, row))
+        for (index, row) in rows.iter().enumerate() {
+            self.add_row(line, row)?;
+            // In `S1, S2: 1 1`, the first label has no colon and no row of its own.
+            if self.awaits_content && index + 1 < count && !row.contains([':', ')']) {
+                let labels = text.split(':').next().unwrap_or(text);
+                self.doubts.push(listed::shared_row(line, labels.trim()));
+            }
+        }
+        Ok(())
     }
 
     fn add_row(&mut self, line: usize, text: &str) -> Result<(), Remark> {
@@ -215,20 +293,20 @@ impl Reader {
                 None => self.notation.split_label(text),
             };
         let row = self.notation.row(content).map_err(|message| Remark { line, message })?;
-        if let Some(question) = self.notation.doubt_about(&row) {
-            self.doubt(line, question);
-        }
         let is_continuation = self.awaits_content && label.is_none();
         self.awaits_content = label.is_some() && content.trim().is_empty();
-        match self.reading.rows.last_mut() {
+        match self.rows.last_mut() {
             Some(last) if is_continuation => *last = Row { line, text: row, ..last.clone() },
-            _ => self.reading.rows.push(Row { line, text: row, label }),
+            _ => {
+                let (source, content_start) = (text.to_owned(), text.len() - content.len());
+                self.rows.push(Row { line, text: row, label, source, content_start });
+            }
         }
         Ok(())
     }
 
     fn has_labels(&self) -> bool {
-        self.reading.rows.iter().any(|row| row.label.is_some())
+        self.rows.iter().any(|row| row.label.is_some())
     }
 
     /// Without labels a row belongs to a server by its position, so a blank line may be one.
@@ -237,10 +315,11 @@ impl Reader {
             return;
         }
         for (line, has_cells) in std::mem::take(&mut self.blank_lines) {
-            let rows = &mut self.reading.rows;
+            let rows = &mut self.rows;
             let position = rows.partition_point(|row| row.line < line);
             if has_cells {
-                rows.insert(position, Row { line, text: EMPTY_ROW.to_owned(), label: None });
+                let (text, source) = (EMPTY_ROW.to_owned(), String::new());
+                rows.insert(position, Row { line, text, label: None, source, content_start: 0 });
             } else if 0 < position && position < rows.len() {
                 let question = "Is this blank line only a gap? For a server, write a dash";
                 self.doubt(line, question.to_owned());
@@ -248,9 +327,24 @@ impl Reader {
         }
     }
 
+    /// A rule may be a server too, unless it underlines the header or the rows have labels.
+    fn doubt_decorations(&mut self) {
+        for (line, text) in std::mem::take(&mut self.decorations) {
+            let is_below_header = self.header_lines.iter().any(|(header, _)| header + 1 == line);
+            let is_listed = match text.strip_prefix("```") {
+                Some(language) => language.chars().all(char::is_alphabetic),
+                None => line::is_rule(&text) && (is_below_header || self.has_labels()),
+            };
+            if !is_listed {
+                let question = "Can this line be skipped? For a server, write a single dash";
+                self.doubt(line, question.to_owned());
+            }
+        }
+    }
+
     /// A row of indexes without a title looks just like a log.
     fn doubt_first_row(&mut self) {
-        let [first, others @ ..] = &self.reading.rows[..] else { return };
+        let [first, others @ ..] = &self.rows[..] else { return };
         if self.is_one_line || self.header.is_some() || self.has_labels() {
             return;
         }
@@ -263,12 +357,40 @@ impl Reader {
         }
     }
 
-    /// Puts each row at the server that its label names.
+    /// Orders the rows, checks their notation, and chooses the doubt to report.
     fn finish(mut self) -> Result<Reading, Remark> {
-        if !self.has_labels() {
-            return Ok(self.reading);
+        let notation = self.notation;
+        let header_lines = std::mem::take(&mut self.header_lines);
+        let header = header_lines.first().map_or("", |(_, text)| text);
+        let layout = Layout::new(notation, header, &self.rows);
+        let missed_header = layout.missed_header(&self.rows);
+        if let Err(error) = self.order_rows() {
+            // A header that was taken for a row has a label where the rows below it may have none.
+            return Err(missed_header.map_or(error, |doubt| doubt.remark));
         }
-        let rows = self.reading.rows.clone();
+
+        let Self { rows, mut doubts, .. } = self;
+        doubts.extend(missed_header);
+        if let [(first, _), others @ ..] = &header_lines[..] {
+            doubts.extend(layout.header_doubt(*first));
+            doubts.extend(others.iter().map(|(line, _)| notation.wrong_header(*line)));
+        }
+        for (number, row) in (1..).zip(&rows) {
+            doubts.extend(notation.label_doubt(row, number, &rows));
+            doubts.extend(notation.value_doubt(row));
+            doubts.extend(layout.row_doubt(row));
+        }
+        doubts.extend(listed::index_term_doubt(&rows));
+        let doubt = doubts.into_iter().min_by(|one, other| one.kind.cmp(&other.kind));
+        Ok(Reading { rows, doubt })
+    }
+
+    /// Puts each row at the server that its label names.
+    fn order_rows(&mut self) -> Result<(), Remark> {
+        if !self.has_labels() {
+            return Ok(());
+        }
+        let rows = self.rows.clone();
         let mut labels: Vec<&Label> = Vec::new();
         for row in &rows {
             let message = match &row.label {
@@ -285,8 +407,8 @@ impl Reader {
         }
         let row_of = |number| labels.iter().position(|label| label.number == Some(number));
         if let Some(order) = (1..=rows.len()).map(row_of).collect::<Option<Vec<usize>>>() {
-            self.reading.rows = order.into_iter().map(|index| rows[index].clone()).collect();
-            return Ok(self.reading);
+            self.rows = order.into_iter().map(|index| rows[index].clone()).collect();
+            return Ok(());
         }
         // Names keep their order. That is a surprise only if one has another number.
         for ((number, label), row) in (1..).zip(labels).zip(&rows) {
@@ -295,6 +417,6 @@ impl Reader {
                 self.doubt(row.line, format!("Is “{}” server {number}? {rule}", label.text));
             }
         }
-        Ok(self.reading)
+        Ok(())
     }
 }

@@ -3,6 +3,7 @@
 use toml::de::{DeTable, DeValue};
 
 use super::{FILE_MAX, Fields, FileError, repair, setting_text};
+use crate::check::collapse_spaces;
 use crate::given::{Notation, Remark, stored_rows, stored_value};
 
 /// The stored value of the setting, and a warning if the file can mean something else.
@@ -27,28 +28,39 @@ pub(super) fn read(
     let located = |Remark { line, message }| {
         config.error(key, format!("`{key}`, {unit} {}: {message}", line + 1))
     };
+    let warning = |Remark { line, message }, value: &str| {
+        let state = if value.is_empty() { "empty disks" } else { &format!("“{value}”") };
+        located(Remark { line, message: format!("{message}. The run starts from {state}") })
+    };
 
     // A text in the stored form may be wrapped anywhere, and `servers` tells whether it is one.
     let stored = between_commas.filter(|rows| rows.iter().all(|row| notation.is_stored(row)));
     let count = reading.as_ref().map_or(0, |reading| reading.rows.len());
-    let other = stored.filter(|rows| rows.len() != count);
-    if let Some(rows) = &other {
+    if let Some(rows) = stored.filter(|rows| rows.len() != count) {
         let servers = config.value("servers").and_then(setting_text);
         if reading.is_err() || servers == Some(rows.len().to_string()) {
-            return Ok((stored_value(rows), None));
+            let value = stored_value(&rows);
+            let is_wrapped = text.as_deref().is_some_and(|text| text.trim().contains('\n'));
+            let remark = doubt_about_stored(notation, &rows, is_wrapped);
+            let warning = remark.map(|remark| warning(remark, &collapse_spaces(&value)));
+            return Ok((value, warning));
         }
     }
-    let mut reading = reading.map_err(located)?;
-    if other.is_some_and(|rows| rows.len() > 1) {
-        let message =
-            format!("Are these {count} servers? Separate them by lines or by commas alone");
-        reading.doubt.get_or_insert(Remark { line: 0, message });
-    }
+    let reading = reading.map_err(located)?;
     let value = stored_value(&reading.texts());
-    let warning = reading.doubt.map(|Remark { line, message }| {
-        located(Remark { line, message: format!("{message}. The run starts from “{value}”") })
-    });
+    let warning = reading.doubt.map(|doubt| warning(doubt.remark, &value));
     Ok((value, warning))
+}
+
+/// What is doubtful about a text whose servers are separated by its commas alone.
+fn doubt_about_stored(notation: Notation, rows: &[&str], is_wrapped: bool) -> Option<Remark> {
+    let message = if is_wrapped {
+        "Is this one list on several lines? Separate the servers by lines or by commas alone"
+            .to_owned()
+    } else {
+        notation.read(&notation.write(rows)).ok()?.doubt?.remark.message
+    };
+    Some(Remark { line: 0, message })
 }
 
 /// An item of the list: a text, or a list of terms.
@@ -59,7 +71,7 @@ fn row(item: &DeValue<'_>) -> Option<String> {
     Some(cells?.join(" "))
 }
 
-/// A message for each given state that can mean two things, in a scenario, a comparison or a deck.
+/// A message for each given state that has a doubt, in a scenario, a comparison or a deck.
 pub fn warnings(text: &str) -> Vec<String> {
     let mut found = Vec::new();
     if text.len() <= FILE_MAX {

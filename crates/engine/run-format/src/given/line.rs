@@ -1,14 +1,18 @@
 //! The parts of one line of a given state: a header, or a label and a row.
+//!
+//! Released files keep the readings that these rules give them, even the wrong ones. To be stricter,
+//! change [`super::listed`].
 
 use super::{EMPTY_ROW, Notation};
 
 /// The titles of a column of labels, and the other words that a header may have.
-const LABEL_TITLES: [&str; 5] = ["server", "node", "acceptor", "replica", "peer"];
+pub(super) const LABEL_TITLES: [&str; 5] = ["server", "node", "acceptor", "replica", "peer"];
 const OTHER_TITLES: [&str; 13] = [
     "index", "indexes", "indices", "idx", "log", "logs", "term", "terms", "entry", "ballot",
     "proposal", "accepted", "value",
 ];
-const ONLY_ACCEPTED: &str =
+pub(super) const ONLY_TERMS: &str = "Write each entry as its term, or as term:command";
+pub(super) const ONLY_ACCEPTED: &str =
     "A line holds only an accepted proposal, such as 2.1 x. Without one, write only a dash";
 
 /// What a line calls its server.
@@ -79,7 +83,6 @@ impl Notation {
             words.split_at(words.iter().take_while(|word| !is_number(word)).count());
         let first_index = first_index(numbers).filter(|_| self == Self::Logs);
         let first_cell = first_cell(&lower).map(|(cell, _)| cell.trim());
-        let is_title = |word: &&str| LABEL_TITLES.contains(word) || OTHER_TITLES.contains(word);
         let is_header = if is_rule(next) {
             first_index.is_some() || !lower.contains(char::is_numeric)
         } else if titles.is_empty() {
@@ -89,7 +92,7 @@ impl Notation {
             let may_be_row =
                 first_cell.is_none() && !numbers.is_empty() && LABEL_TITLES.contains(&titles[0]);
             !may_be_row
-                && titles.iter().all(is_title)
+                && titles.iter().copied().all(is_title)
                 && (numbers.is_empty() || first_index.is_some())
         };
         let has_label_column = first_cell.is_some_and(|cell| {
@@ -177,21 +180,13 @@ impl Notation {
             Self::Acceptors => proposal(words),
         }
     }
-
-    /// A question about a stored row whose value looks like the lack of one.
-    pub(super) fn doubt_about(self, row: &str) -> Option<String> {
-        let (_, value) = row.split_once(' ').filter(|_| self == Self::Acceptors)?;
-        // "off" is an empty row, but an ordinary value.
-        (is_nothing(value) && value != "off")
-            .then(|| format!("Is “{value}” a value? {ONLY_ACCEPTED}"))
-    }
 }
 
 fn log(text: &str, mut entries: Vec<&str>) -> Result<String, String> {
     // In `(1, 5) (2, 7)`, either number of a pair may be the term.
     let groups = text.matches(['(', '[']).count();
     if 1 < groups && groups < entries.len() {
-        return Err("Write each entry as its term, or as term:command".to_owned());
+        return Err(ONLY_TERMS.to_owned());
     }
     // A table pads its short rows.
     while entries.pop_if(|entry| is_nothing(entry)).is_some() {}
@@ -236,6 +231,10 @@ pub(super) fn plain(text: &str) -> String {
     text.chars().filter_map(convert).collect()
 }
 
+pub(super) fn squeezed(text: &str) -> String {
+    text.split_whitespace().collect()
+}
+
 /// Whether a line says nothing: it is blank, a rule of a table, or opens or closes a block.
 pub(super) fn is_decoration(text: &str) -> bool {
     let text = text.trim();
@@ -243,7 +242,7 @@ pub(super) fn is_decoration(text: &str) -> bool {
 }
 
 /// `|---|:-:|`. A row of single dashes with spaces around them is an empty row.
-fn is_rule(text: &str) -> bool {
+pub(super) fn is_rule(text: &str) -> bool {
     text.trim().chars().all(|character| "|-:+= ".contains(character))
         && ["---", "===", "|-", ":-", "-:"].iter().any(|part| text.contains(part))
 }
@@ -272,17 +271,21 @@ fn split_outside_brackets(text: &str) -> Vec<&str> {
     parts.map(str::trim).collect()
 }
 
-fn words(text: &str) -> Vec<&str> {
+pub(super) fn words(text: &str) -> Vec<&str> {
     let is_separator =
         |character: char| character.is_whitespace() || ",;|()[]{}`\"“”".contains(character);
     text.split(is_separator).filter(|word| !word.is_empty()).collect()
 }
 
-fn is_number(word: &str) -> bool {
+pub(super) fn is_title(word: &str) -> bool {
+    LABEL_TITLES.contains(&word) || OTHER_TITLES.contains(&word)
+}
+
+pub(super) fn is_number(word: &str) -> bool {
     word.parse::<u64>().is_ok()
 }
 
-fn is_nothing(word: &str) -> bool {
+pub(super) fn is_nothing(word: &str) -> bool {
     ["-", "--", "–", "—", "−", "⊥", "∅", "none", "nil", "null", "empty", "off"]
         .iter()
         .any(|nothing| nothing.eq_ignore_ascii_case(word))

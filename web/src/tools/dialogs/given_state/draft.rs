@@ -33,14 +33,14 @@ impl Draft {
     pub(super) fn read(system: &str, text: &str) -> Self {
         let notation = hooks(system).notation();
         let reading = match notation.read(text) {
-            Ok(reading) if reading.rows.is_empty() => return Self::Empty,
             Ok(reading) => reading,
             Err(error) => return Self::refused(&error, None),
         };
         if let Some(doubt) = &reading.doubt {
-            let labelled = notation.write(&reading.texts());
-            let is_settled = notation.read(&labelled).is_ok_and(|again| again.doubt.is_none());
-            return Self::refused(doubt, is_settled.then_some(labelled));
+            return Self::refused(&doubt.remark, notation.confirm(text, &reading));
+        }
+        if reading.rows.is_empty() {
+            return Self::Empty;
         }
         match Preview::of(system, &reading.texts()) {
             Ok(preview) => Self::Valid(Box::new(preview)),
@@ -105,12 +105,13 @@ mod tests {
     }
 
     #[test]
-    fn only_a_doubt_about_servers_can_be_confirmed() {
+    fn only_a_question_can_be_confirmed() {
         let confirmed = |system, text| match Draft::read(system, text) {
             Draft::Refused { confirmed, .. } => confirmed,
             Draft::Empty | Draft::Valid(_) => panic!("{text}"),
         };
         assert_eq!(confirmed("raft", "1 1, 1,").as_deref(), Some("s1: 1 1\ns2: 1"));
+        assert_eq!(confirmed("raft", "Name\t1\t2\nS1\t1").as_deref(), Some("Index\t1\t2\nS1\t1"));
         assert_eq!(confirmed("paxos", "1.1 x\n2.2 -"), None);
     }
 
@@ -120,6 +121,8 @@ mod tests {
             ("\n1\n1112", Some(2), "put spaces"),
             ("s2: 1 2 3\ns1: 1 3 3", Some(0), "Log Matching"),
             ("1\nx", Some(1), "“x”"),
+            ("S1: 1\nS2–S3: 1", Some(1), "“–S3:”"),
+            ("log: [1, 2]\nlog: [1]", Some(0), "A header"),
             (&"1\n".repeat(10), Some(9), "at most 9"),
             (&"1 ".repeat(200), None, "shorten it to 200"),
         ] {
