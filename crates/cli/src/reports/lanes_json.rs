@@ -94,7 +94,7 @@ fn value(lanes: &Lanes, value: &LaneValue) -> Value {
             let expired: Vec<String> = expired.iter().map(name).collect();
             json!({ "type": "sessions", "nodes": nodes, "expired": expired })
         }
-        LaneValue::Chosen(values) => json!({ "type": "chosen", "values": &**values }),
+        LaneValue::Chosen(_) => json!({ "type": "chosen", "values": value.chosen() }),
         LaneValue::List { dead, missing } => {
             let [dead, missing] = [dead, missing].map(|it| it.iter().map(name).collect::<Vec<_>>());
             json!({ "type": "list", "dead": dead, "missing": missing })

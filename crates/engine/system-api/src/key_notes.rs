@@ -2,7 +2,7 @@
 
 use protocol::NodeId;
 use sim::{Names, World};
-use view_model::KeyNote;
+use view_model::{KeyNote, Proposal};
 
 use crate::presentation::note_data;
 use crate::templates::{code, covers, is_template, lines_of};
@@ -25,7 +25,8 @@ use crate::{Cluster, Datum, Note, NoteData, Observed, Sentences};
 ///
 /// A `headline` can have a fifth part: see [`KeyNote::plural`].
 ///
-/// A note about a proposed value has it in the field `proposal`: see [`KeyNote::proposal`].
+/// A note about a proposed value has it in the field `proposal`, beside its `ballot`: see
+/// [`KeyNote::proposal`].
 #[derive(Clone, Copy, Debug)]
 pub struct KeyNotes(pub &'static [&'static str]);
 
@@ -163,10 +164,15 @@ fn render(lines: &[Line], note: &NoteData, names: Names<'_>) -> Option<KeyNote> 
         is_relief: line.kind == "relief",
         is_loss: line.kind == "loss",
         plural: line.plural.map(|text| note.fill(text, names)),
-        proposal: Datum::find(&note.context, "proposal").map(|value| value.text(names)),
+        proposal: proposal(note, names),
         present: note.fill(&in_tense(line.text, Tense::Present), names),
         past: note.fill(&in_tense(line.text, Tense::Past), names),
     })
+}
+
+fn proposal(note: &NoteData, names: Names<'_>) -> Option<Proposal> {
+    let value = Datum::find(&note.context, "proposal")?.text(names);
+    Some(Proposal { value, ballot: Datum::find(&note.fields, "ballot")?.text(names) })
 }
 
 impl Line {

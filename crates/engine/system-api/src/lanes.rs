@@ -4,6 +4,7 @@
 //! else it calls [`Description::lanes`](crate::Description::lanes), which this module helps to write.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 use protocol::{NodeId, NodeSet, SortedMap};
 use sim::World;
@@ -84,21 +85,25 @@ impl Contention {
 pub struct SessionLog {
     open: SortedMap<u64, Session>,
     expired: NodeSet,
+    /// What the latest expiry has deleted.
+    deleted: Rc<[String]>,
     /// How far the server whose sessions were last read had got in the log.
     version: u64,
 }
 
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 struct Session {
     client: NodeId,
-    is_expiring: bool,
+    /// Once it is expiring, the znodes or keys that will be deleted with it.
+    expiring: Option<Vec<String>>,
 }
 
 impl SessionLog {
-    /// Records that a server has found a session expired. It ends when the servers have agreed on that.
-    pub fn record_expiry(&mut self, id: u64) {
+    /// Records that a server has found a session expired, which owns these znodes or keys. It ends
+    /// when the servers have agreed on that.
+    pub fn record_expiry(&mut self, id: u64, keys: Vec<String>) {
         if let Some(session) = self.open.get_mut(id) {
-            session.is_expiring = true;
+            session.expiring = Some(keys);
         }
     }
 
@@ -115,17 +120,25 @@ impl SessionLog {
             if known.is_none() {
                 self.expired.remove(client);
             }
-            self.open.insert(id, known.unwrap_or(Session { client, is_expiring: false }));
+            self.open.insert(id, known.unwrap_or(Session { client, expiring: None }));
         }
-        for session in ended.values().filter(|session| session.is_expiring) {
-            self.expired.insert(session.client);
+        let (before, mut deleted) = (self.expired, Vec::new());
+        for session in ended.values() {
+            if let Some(keys) = &session.expiring {
+                self.expired.insert(session.client);
+                deleted.extend_from_slice(keys);
+            }
+        }
+        if self.expired != before {
+            self.deleted = deleted.into();
         }
     }
 
     /// The value of the lane. None until a client has had a session.
     pub fn reading(&self, kind: SessionKind) -> Option<Reading> {
         let open: NodeSet = self.open.values().map(|session| session.client).collect();
-        let value = LaneValue::Sessions { open, expired: self.expired };
+        let deleted = Rc::clone(&self.deleted);
+        let value = LaneValue::Sessions { open, expired: self.expired, deleted };
         (!open.union(self.expired).is_empty()).then_some((Topic::Sessions(kind), value))
     }
 }
@@ -158,11 +171,12 @@ mod tests {
     fn closed_session_has_not_expired() {
         let mut log = SessionLog::default();
         log.update(1, [(7, NodeId(0)), (8, NodeId(1)), (9, NodeId(2))].into_iter());
-        log.record_expiry(7);
+        log.record_expiry(7, vec!["/a".to_owned()]);
         log.update(2, [(9, NodeId(2))].into_iter());
         // A server that lags does not bring the session back.
         log.update(1, [(7, NodeId(0))].into_iter());
         let (_, value) = log.reading(SessionKind::Session).unwrap();
-        assert_eq!(value, LaneValue::Sessions { open: set(&[2]), expired: set(&[0]) });
+        let deleted = ["/a".to_owned()].into();
+        assert_eq!(value, LaneValue::Sessions { open: set(&[2]), expired: set(&[0]), deleted });
     }
 }

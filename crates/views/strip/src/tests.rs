@@ -62,7 +62,11 @@ fn notes(layout: &Layout) -> Vec<&str> {
 /// The holder crashes at 10 s, and another takes over at the end, 2.1 s later.
 fn failover() -> Outcome {
     let set = |nodes: &[NodeId]| nodes.iter().copied().collect::<NodeSet>();
-    let sessions = |open, expired| LaneValue::Sessions { open: set(open), expired: set(expired) };
+    let sessions = |open, expired| LaneValue::Sessions {
+        open: set(open),
+        expired: set(expired),
+        deleted: [].into(),
+    };
     let holder = [
         (LaneValue::Holder(C1), 10_000 * MS),
         (LaneValue::Nobody, 2_100 * MS),
@@ -228,7 +232,8 @@ fn concealed_strip_keeps_its_height() {
 
 #[test]
 fn export_escapes_text() {
-    let held = lane(Topic::Chosen, [(LaneValue::Chosen(["<b>".to_owned()].into()), MS)]);
+    let proposal = view_model::Proposal { value: "<b>".to_owned(), ballot: "1.1".to_owned() };
+    let held = lane(Topic::Chosen, [(LaneValue::Chosen([proposal].into()), MS)]);
     let strip = Strip::of_run(lanes(vec![held], &[(0, "put <i>")]), None, 0..MS);
     let document = svg(&strip, 600.0, Density::Roomy, &Theme::LIGHT);
     assert!(document.contains("&lt;b&gt;") && document.contains("&lt;i&gt;"));

@@ -11,14 +11,17 @@ mod value;
 
 use std::ops::Range;
 
-use protocol::NodeId;
+use protocol::{NodeId, NodeSet};
 use run_format::DisplayNames;
 use sim::Sentence;
 
 pub use self::claim::{LaneClaim, Recovery};
 pub use self::reading::held;
+pub(crate) use self::text::key_list;
 pub use self::text::rounded_duration;
-pub use self::value::{Health, LaneValue, Resource, ResourceKind, SessionKind, Topic, Waiter};
+pub use self::value::{
+    Health, LaneValue, Proposal, Resource, ResourceKind, SessionKind, Topic, Waiter,
+};
 
 /// The longest ordinary wait for a lock or an election that nobody holds.
 const GRANT_US_MAX: u64 = 1_000_000;
@@ -132,6 +135,21 @@ impl Lanes {
         Some([main].into_iter().chain(&self.lanes).find(is_used).unwrap_or(main))
     }
 
+    /// The znodes or keys that an expiry deletes at the start of the interval with this index. Those
+    /// of a lock or an election are left out, because its own lane shows what becomes of them.
+    pub fn deleted_by_expiry<'a>(&self, lane: &'a Lane, index: usize) -> &'a [String] {
+        let LaneValue::Sessions { deleted, .. } = &lane.intervals[index].value else { return &[] };
+        let owners = lane.newly_expired(index);
+        let is_contest = |other: &&Lane| matches!(other.topic, Topic::Holder(_) | Topic::Queue(_));
+        let mut turns = self.lanes.iter().filter(is_contest).flat_map(|contest| &contest.intervals);
+        if owners.is_empty()
+            || turns.any(|turn| !turn.value.nodes().intersection(owners).is_empty())
+        {
+            return &[];
+        }
+        deleted
+    }
+
     /// Whether the trouble in this interval is only the ordinary wait for a first leader, holder or
     /// list, which every run has.
     pub fn is_start_up(&self, lane: &Lane, index: usize) -> bool {
@@ -178,6 +196,12 @@ impl Lanes {
 }
 
 impl Lane {
+    /// The clients whose sessions expire at the start of the interval with this index.
+    pub fn newly_expired(&self, index: usize) -> NodeSet {
+        let previous = self.intervals[..index].last().map(|previous| previous.value.expired());
+        self.intervals[index].value.expired().without(previous.unwrap_or_default())
+    }
+
     /// The interval that is still open at the end of the lanes.
     pub fn last(&self) -> &Interval {
         self.intervals.last().expect("a lane has an interval")

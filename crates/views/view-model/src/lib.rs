@@ -40,7 +40,7 @@ pub use inspector::{
     SettingKind,
 };
 pub use lanes::{
-    Health, Injection, Interval, Lane, LaneClaim, LaneTerms, LaneValue, Lanes, Recovery,
+    Health, Injection, Interval, Lane, LaneClaim, LaneTerms, LaneValue, Lanes, Proposal, Recovery,
     RequestTally, Resource, ResourceKind, SessionKind, Topic, Waiter, held, rounded_duration,
 };
 pub use metrics::{

@@ -12,7 +12,7 @@ use std::ops::RangeInclusive;
 use protocol::{NodeId, NodeSet};
 use sim::Sentence;
 
-use crate::{Health, Injection, Interval, Lane, Lanes, Narration, Topic};
+use crate::{Health, Injection, Interval, Lane, Lanes, Narration, Proposal, Topic};
 
 /// What the user's last intervention has done, or what happened in a run without one.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -131,8 +131,8 @@ pub struct KeyNote {
     pub is_loss: bool,
     /// What follows the names if several nodes do this in a row: `reconnect.`
     pub plural: Option<Sentence>,
-    /// The proposed value that it is about, as the lane of the chosen value would spell it.
-    pub proposal: Option<String>,
+    /// The proposal that it is about, as the lane of the chosen value would spell it.
+    pub proposal: Option<Proposal>,
     /// Its sentence while it happens.
     pub present: Sentence,
     /// Its sentence in an outcome.
@@ -200,6 +200,21 @@ impl Outcome {
     /// The first loss of an acknowledged write.
     pub fn loss(&self) -> Option<&Finding> {
         self.findings.iter().find(|finding| finding.is_loss())
+    }
+
+    /// The intervals of the lane of the sessions that begin with an expiry which has deleted
+    /// something, by their indices. One that the baseline has too is no news.
+    pub fn expiries(&self, lane: &Lane) -> Vec<usize> {
+        let usual = self.baseline.as_ref().and_then(|baseline| baseline.lanes.get(&lane.topic));
+        let is_usual = |owners: NodeSet| {
+            usual.is_some_and(|usual| usual.indices().any(|at| usual.newly_expired(at) == owners))
+        };
+        let is_news = |index: &usize| {
+            self.from_us <= lane.intervals[*index].from_us
+                && !self.lanes.deleted_by_expiry(lane, *index).is_empty()
+                && !is_usual(lane.newly_expired(*index))
+        };
+        lane.indices().filter(is_news).collect()
     }
 
     /// The index of the interval with trouble that it reads aloud. A conflict is told even if the

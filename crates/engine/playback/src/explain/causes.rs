@@ -179,7 +179,9 @@ impl CauseTest {
         let mut found = causes.findings.iter().flat_map(|finding| &finding.causes);
         let is_known =
             self.effect.is_due_to_only_fault && found.all(|cause| cause.kind != CauseKind::Bug);
-        let is_obvious = is_known || is_only_fault && !self.effect.is_violation();
+        let is_outage = !self.effect.is_violation()
+            && self.effect.period().is_none_or(|period| period.trouble().is_some());
+        let is_obvious = is_known || is_only_fault && is_outage;
         Some(Causes { is_obvious, ..causes })
     }
 

@@ -146,6 +146,8 @@ impl LaneTracker {
     fn set(&mut self, topic: Topic, value: LaneValue, here: Moment) {
         match self.open.iter().position(|(it, _)| *it == topic) {
             Some(index) if self.open[index].1.value == value => {}
+            // A value stays chosen by its first ballot, even if a lower one gets its quorum later.
+            Some(index) if topic == Topic::Chosen && self.open[index].1.value.is_like(&value) => {}
             Some(index) => {
                 let open = &mut Rc::make_mut(&mut self.open)[index].1;
                 let ended = std::mem::replace(open, begin(value, here));

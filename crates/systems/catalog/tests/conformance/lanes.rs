@@ -244,9 +244,12 @@ fn falsified(value: &LaneValue) -> LaneValue {
     match value.clone() {
         LaneValue::Leader { node, epoch } => LaneValue::Leader { node: other(node), epoch },
         LaneValue::Holder(node) => LaneValue::Holder(other(node)),
-        LaneValue::Chosen(_) => LaneValue::Chosen(["nonsense".to_owned()].into()),
-        LaneValue::Sessions { open, expired } => {
-            LaneValue::Sessions { open: others(open).map(|it| NodeId(it.0 + 1)).collect(), expired }
+        LaneValue::Chosen(chosen) => LaneValue::Chosen(
+            [view_model::Proposal { ballot: "0.0".to_owned(), ..chosen[0].clone() }].into(),
+        ),
+        LaneValue::Sessions { open, expired, deleted } => {
+            let open = others(open).map(|it| NodeId(it.0 + 1)).collect();
+            LaneValue::Sessions { open, expired, deleted }
         }
         LaneValue::Served => LaneValue::Stalled,
         _ => LaneValue::Idle,

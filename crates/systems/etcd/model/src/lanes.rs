@@ -19,12 +19,14 @@ pub(crate) fn read(
     events: &Events,
     leases: &mut SessionLog,
 ) -> Vec<Reading> {
+    let newest = world.members().map(|(_, member)| member).max_by_key(|member| member.applied());
     for (_, note) in notes(events) {
-        if let Note::Member(MemberNote::Expired(lease)) = note {
-            leases.record_expiry(lease.0);
+        if let Note::Member(MemberNote::Expired(id)) = note {
+            let all = newest.into_iter().flat_map(|member| member.store().leases());
+            let keys = all.filter(|(other, _)| other == id).flat_map(|(_, lease)| lease.keys());
+            leases.record_expiry(id.0, keys.map(display::text).collect());
         }
     }
-    let newest = world.members().map(|(_, member)| member).max_by_key(|member| member.applied());
     if let Some(member) = newest {
         let client = |lease| lease_owner(world, observed, lease);
         let owned =

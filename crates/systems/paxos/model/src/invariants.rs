@@ -188,6 +188,11 @@ impl History {
         self.chosen.keys()
     }
 
+    /// The lowest proposal in which each of them is chosen.
+    pub(crate) fn choices(&self) -> impl Iterator<Item = &Proposal> {
+        self.chosen.values()
+    }
+
     /// Whether a client has proposed a value.
     pub(crate) const fn has_proposal(&self) -> bool {
         !self.proposed.is_empty()

@@ -4,7 +4,7 @@ use paxos::Node;
 use protocol::NodeId;
 use sim::World;
 use system_api::{Cluster, Observed, Reading, Value};
-use view_model::{LaneValue, Topic};
+use view_model::{LaneValue, Proposal, Topic};
 
 use crate::invariants::History;
 use crate::system::core_config;
@@ -21,7 +21,13 @@ pub(crate) fn read(world: &World<Cluster>, observed: &Observed) -> Vec<Reading> 
 }
 
 fn chosen(history: &History) -> LaneValue {
-    let values: Vec<String> = history.chosen_values().map(|value| value.to_string()).collect();
+    let values: Vec<Proposal> = history
+        .choices()
+        .map(|choice| Proposal {
+            value: choice.value.to_string(),
+            ballot: choice.ballot.to_string(),
+        })
+        .collect();
     // Given acceptances may have overwritten those that chose a value.
     let is_undecided = history.has_proposal() && history.given.is_empty();
     match (values.is_empty(), is_undecided) {

@@ -1,15 +1,24 @@
 //! The extra values that event-log templates need to render a note (a structured log event).
 
 use pbft::{Awaited, Rejection, ViewChangeReason};
-use system_api::{Config, Fields};
+use sim::{Reference, Sentence};
+use system_api::{Config, Data, Fields, data, fields_to_data};
 
 use crate::labels::{format_proposals, letter, request_name};
 use crate::service::result_text;
-use crate::system::{Note, core_config};
+use crate::system::{Message, Note, core_config};
 use crate::{behaviours, deviations};
 
 /// All values that the sentence of a note needs beyond its trace fields.
-pub(crate) fn context(config: &Config, note: &Note) -> Fields {
+pub(crate) fn context(config: &Config, note: &Note) -> Data {
+    if let Note::Deviated { correct, sent, .. } = note {
+        let (sent, correct) = (sent.as_deref(), correct.as_deref());
+        let (sent_label, correct_label) = deviations::labels(sent, correct);
+        return data! {
+            sent: sent.zip(sent_label).map(with_references),
+            correct: correct.zip(correct_label).map(with_references),
+        };
+    }
     let mut fields = name_fields(config, note);
     if let Note::Executed { result, .. }
     | Note::CountedReply { result, .. }
@@ -30,7 +39,24 @@ pub(crate) fn context(config: &Config, note: &Note) -> Fields {
         };
         fields.push(("tally", tally));
     }
-    fields
+    fields_to_data(fields)
+}
+
+/// The label of a message, as a phrase that refers to its sequence number and view. An explanation
+/// needs them to pick the lie that concerns its event.
+fn with_references((message, label): (&Message, String)) -> Sentence {
+    let proposal = if let Message::PrePrepare(signed) = message {
+        signed.proposal()
+    } else if let Message::Prepare(vote) = message {
+        vote.0
+    } else if let Message::Commit(vote) = message {
+        vote.0
+    } else {
+        return label.into();
+    };
+    Sentence::from(label)
+        .referring_to(Reference::entry(proposal.number.0))
+        .referring_to(Reference::epoch(proposal.view.0))
 }
 
 /// The letters of requests, and descriptions of Byzantine behaviour.
@@ -66,11 +92,6 @@ fn name_fields(config: &Config, note: &Note) -> Fields {
         }
         Note::BecameByzantine { behaviour } => {
             vec![("behaviour", behaviours::summary(*behaviour).to_owned())]
-        }
-        Note::Deviated { correct, sent, .. } => {
-            let (sent, correct) = deviations::labels(sent.as_deref(), correct.as_deref());
-            let fields = [sent.map(|it| ("sent", it)), correct.map(|it| ("correct", it))];
-            fields.into_iter().flatten().collect()
         }
         _ => Fields::new(),
     }

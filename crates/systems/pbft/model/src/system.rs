@@ -265,8 +265,7 @@ impl Presentation for Pbft {
 
     fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
         let (code, fields) = notes::fields(&config.roster, note.get());
-        let context = fields_to_data(note_context::context(config, note.get()));
-        NoteData { code, fields, context }
+        NoteData { code, fields, context: note_context::context(config, note.get()) }
     }
 
     fn key_note_values(

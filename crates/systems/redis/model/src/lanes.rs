@@ -16,7 +16,7 @@ pub(crate) fn read(world: &World<Cluster>, events: &Events, keys: &mut SessionLo
         if let Note::Server(ServerNote::Expired(key)) = note
             && !owners.contains(key.writer)
         {
-            keys.record_expiry(key.writer.0.into());
+            keys.record_expiry(key.writer.0.into(), Vec::new());
         }
     }
     // A key may be on the disk of a master that is down, which shows only at its restart.

@@ -8,7 +8,7 @@ use zookeeper::{ContenderState, LockKind, Note, ServerNote};
 
 use crate::observed_state::ObservedState;
 use crate::system::{client, servers};
-use crate::tags;
+use crate::{format, tags};
 
 pub(crate) fn read(
     world: &World<Cluster>,
@@ -16,15 +16,16 @@ pub(crate) fn read(
     events: &Events,
     sessions: &mut SessionLog,
 ) -> Vec<Reading> {
+    let newest = servers(world).map(|(_, server)| server).max_by_key(|server| server.applied());
     for (_, note) in notes(events) {
         if let Note::Server(
             ServerNote::Expired { session } | ServerNote::ExpiredLocally { session },
         ) = note
         {
-            sessions.record_expiry(session.0);
+            let znodes = newest.into_iter().flat_map(|server| server.tree().ephemerals(*session));
+            sessions.record_expiry(session.0, znodes.map(format::short_path).collect());
         }
     }
-    let newest = servers(world).map(|(_, server)| server).max_by_key(|server| server.applied());
     if let Some((server, observed)) = newest.zip(observed.custom.get::<ObservedState>()) {
         let owned =
             |(session, _): (zookeeper::SessionId, u64)| Some((session.0, observed.owner(session)?));

@@ -181,7 +181,15 @@ impl<'a> History<'a> {
     /// The steps that counted towards the quorum that this step completes, including itself. Empty
     /// if it completes none.
     pub(super) fn quorum(self, record: &'a StepRecord) -> Vec<&'a StepRecord> {
-        let (counted, named) = (self.counted(record), self.named(record));
+        let (mut counted, named) = (self.counted(record), self.named(record));
+        // A tally may pass from one sequence number to the next, but a decision names its own quorum.
+        let subjects = record.notes.iter().flat_map(|(note, _)| note.text.subjects());
+        let quorums = subjects.filter(|subject| matches!(subject, Reference::Quorum(_)));
+        if let Some(members) = quorums.map(Reference::nodes).reduce(NodeSet::union) {
+            counted.retain(|vote| {
+                vote.delivered().is_none_or(|message| members.contains(NodeId(message.from)))
+            });
+        }
         if counted.len() < named.len() { named } else { counted }
     }
 
@@ -354,6 +362,7 @@ impl<'a> History<'a> {
                     it.shows_bug() && it.is_by(evidence),
                     commits(it.record),
                     shared_subjects(it.note(), evidence).count(),
+                    it.is_by(evidence),
                 ))
             })
         };
@@ -398,6 +407,7 @@ impl<'a> History<'a> {
             if Some(lane.node) == record.node {
                 let has_reply =
                     |it: &&StepRecord| it.requests.iter().any(|it| it.1 == RequestEvent::Succeeded);
+                let rival = rival.filter(|rival| !has_other_entry(rival, evidence));
                 return rival.or_else(|| steps().find(has_reply));
             }
             rival
@@ -446,12 +456,21 @@ fn has_other_epoch(one: &StepRecord, other: &StepRecord) -> bool {
     matches!((epoch(one), epoch(other)), (Some(first), Some(second)) if first != second)
 }
 
+/// Whether the outcome of a step and a sentence each name entries, and none of the same.
+pub(super) fn has_other_entry(record: &StepRecord, focus: &Sentence) -> bool {
+    let is_entry = |subject: &Reference| matches!(subject, Reference::Entry(_));
+    let note = main_note(record);
+    focus.subjects().any(is_entry)
+        && note.is_some_and(|note| note.text.subjects().any(is_entry))
+        && !shared_subjects(note, focus).any(is_entry)
+}
+
 fn main_note(record: &StepRecord) -> Option<&NoteText> {
     StepPart::outcome(record)?.note()
 }
 
 /// The subjects that a note shares with the evidence of a violation.
-fn shared_subjects<'a>(
+pub(super) fn shared_subjects<'a>(
     note: Option<&'a NoteText>,
     evidence: &Sentence,
 ) -> impl Iterator<Item = &'a Reference> {

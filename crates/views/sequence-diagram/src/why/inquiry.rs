@@ -27,7 +27,7 @@ pub enum Question {
 
 impl Question {
     /// The question about the node with this name, or the lane with this title or heading: its latest
-    /// trouble, or else its latest value.
+    /// trouble or expiry, or else its latest value.
     ///
     /// # Errors
     /// A message for the user, if the run has no such node or lane.
@@ -49,7 +49,8 @@ impl Question {
             ));
         };
         let latest = |least: Health| lane.indices().rfind(|index| least <= lane.health(*index));
-        let index = latest(Health::Degraded).or_else(|| latest(Health::Normal)).unwrap_or(0);
+        let expiry = lane.indices().rfind(|index| !lane.newly_expired(*index).is_empty());
+        let index = latest(Health::Degraded).or(expiry).or(latest(Health::Normal)).unwrap_or(0);
         Ok(Self::Interval(lane.topic.clone(), lane.intervals[index].clone()))
     }
 }

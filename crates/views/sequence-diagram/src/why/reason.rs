@@ -11,7 +11,7 @@ use view_model::{
     StepRecord, Transmission, Weight, format_duration, loss_text,
 };
 
-use super::causes::{History, note_about_key};
+use super::causes::{History, note_about_key, shared_subjects};
 use super::is_fault;
 use crate::diagram::Diagram;
 
@@ -116,6 +116,19 @@ impl<'a> StepPart<'a> {
         Self::notes(self.record).filter(move |other| kind(*other) == kind(self))
     }
 
+    /// How much it has in common with a sentence: above all an entry, and then any subjects.
+    pub(super) fn relevance(self, focus: &Sentence) -> (bool, usize) {
+        let shared = || shared_subjects(self.note(), focus);
+        (shared().any(|subject| matches!(subject, Reference::Entry(_))), shared().count())
+    }
+
+    /// A step can do one thing for several entries or nodes. This is the note about those that the
+    /// sentence names.
+    pub(super) fn closest_sibling(self, focus: &Sentence) -> Self {
+        let closest = self.siblings().max_by_key(|note| (note.relevance(focus), *note == self));
+        closest.unwrap_or(self)
+    }
+
     /// Whether it names only one node, to which its step sends something other than a direct reply.
     pub(super) fn tells_third_party(self) -> bool {
         let named = self.note().map(|note| note.text.nodes()).unwrap_or_default();
@@ -143,7 +156,7 @@ impl<'a> StepPart<'a> {
         matches!(self.kind, PartKind::Loss(index) if self.record.losses[index].1 == LossReason::Cut)
     }
 
-    fn mark(self) -> Option<MarkKind> {
+    pub(super) fn mark(self) -> Option<MarkKind> {
         let PartKind::Note(index) = self.kind else { return None };
         self.record.notes[index].1
     }

@@ -5,7 +5,7 @@ use sim::Sentence;
 use view_model::{StepRecord, Weight};
 
 use super::causal_past::{CausalPast, NEAR};
-use super::causes::History;
+use super::causes::{History, has_other_entry};
 use super::influence::{self, Influence};
 use super::reason::StepPart;
 use super::{HOPS_MAX, is_decision, is_fault, side_effects};
@@ -28,6 +28,8 @@ pub(super) struct Selection<'a> {
     pub(super) steps: Vec<StepPart<'a>>,
     /// The event, or what violated the invariant.
     pub(super) last: Option<StepPart<'a>>,
+    /// The evidence, or else the sentence of the event. The steps are about what it names.
+    focus: Sentence,
 }
 
 /// The steps that led to an event. For a violation, `conflicts` are the steps that it contradicts.
@@ -43,7 +45,9 @@ pub(super) fn steps<'a>(
     } else {
         StepPart::main(event)
     };
-    let mut selection = Selection { causes: Vec::new(), steps: Vec::new(), last };
+    let focus = evidence.or_else(|| Some(&last?.note()?.text)).cloned().unwrap_or_default();
+    let last = last.map(|part| part.closest_sibling(&focus));
+    let mut selection = Selection { causes: Vec::new(), steps: Vec::new(), last, focus };
     // A fault comes from outside, so no step has led to it.
     if is_fault(event) && evidence.is_none() {
         return selection;
@@ -165,8 +169,8 @@ impl<'a> Selection<'a> {
             return;
         }
         // Any trace of it is better than none, and one at a node of the evidence is the best.
-        let latest = || found.history.before(found.event.step).find_map(note_of_bug);
-        self.extend(near().min_by_key(|note| !note.is_by(evidence)).or_else(latest), STEPS_MAX);
+        let earlier = found.history.before(found.event.step).filter_map(note_of_bug);
+        self.extend(near().chain(earlier).min_by_key(|note| !note.is_by(evidence)), STEPS_MAX);
     }
 
     fn add_timeout_of_violation(&mut self, found: &Found<'a>) {
@@ -194,10 +198,14 @@ impl<'a> Selection<'a> {
     }
 
     /// A list that is still very short gets the start of the last exchange, the decisions near the
-    /// event, and then the exchange itself.
+    /// event that are not about another entry, and then the exchange itself.
     fn fill_with_last_messages(&mut self, found: &Found<'a>) {
         let chain = found.history.chain(found.event, HOPS_MAX);
-        let decisions = found.past.within(HOPS_MAX).filter(|record| is_decision(record));
+        let decisions: Vec<_> = found
+            .past
+            .within(HOPS_MAX)
+            .filter(|record| is_decision(record) && !has_other_entry(record, &self.focus))
+            .collect();
         let records =
             chain.last().copied().into_iter().chain(decisions).chain(chain.iter().copied());
         self.extend(found.parts(records), STEPS_MIN);
@@ -234,9 +242,14 @@ impl<'a> Selection<'a> {
             let names_receiver = |candidate: &StepPart<'a>| {
                 candidate.note().is_some_and(|note| note.text.nodes().contains(receiver))
             };
-            let mut continued = part.siblings().find(names_receiver);
-            // A message to someone else is beside the point, unless a violation is made of it.
-            if continued.is_none() && part.tells_third_party() && found.evidence.is_none() {
+            let mut continued = part
+                .siblings()
+                .filter(names_receiver)
+                .find(|sibling| part.relevance(&self.focus) <= sibling.relevance(&self.focus));
+            // A message to someone else is beside the point, unless a violation is made of it. A
+            // decision with a mark is more than a message.
+            let is_aside = part.tells_third_party() && part.mark().is_none();
+            if continued.is_none() && is_aside && found.evidence.is_none() {
                 continued = StepPart::notes(part.record).filter(names_receiver).last();
             }
             if !names_receiver(&part)
@@ -261,7 +274,10 @@ impl<'a> Selection<'a> {
     }
 
     fn push(&mut self, item: StepPart<'a>) {
-        if self.steps.len() < STEPS_MAX && !self.contains(item) {
+        let item = item.closest_sibling(&self.focus);
+        // Listed in the step of a crash, a message that its connection loses would hide the crash.
+        let hides_fault = item.is_lost_with_connection() && is_fault(item.record);
+        if self.steps.len() < STEPS_MAX && !self.contains(item) && !hides_fault {
             self.steps.push(item);
         }
     }
@@ -269,7 +285,7 @@ impl<'a> Selection<'a> {
     /// Adds steps while the list is shorter than `length`, except those that only repeat others.
     fn extend(&mut self, items: impl IntoIterator<Item = StepPart<'a>>, length: usize) {
         for item in items {
-            if self.steps.len() < length && !self.repeats(item) {
+            if self.steps.len() < length && !self.repeats(item.closest_sibling(&self.focus)) {
                 self.push(item);
             }
         }

@@ -504,5 +504,10 @@ fn expiry_in(period: &Period, steps: &RangeInclusive<u64>) -> Option<Period> {
         matches!(period.topic(), Topic::Holder(_) | Topic::Queue(_) | Topic::Sessions(_));
     let (kind, _) = period.lanes().sessions().filter(|_| needs_sessions)?;
     let sessions = period.changes_of(&Topic::Sessions(kind), steps);
-    sessions.into_iter().rfind(|it| !it.newly_expired().is_empty())
+    // Among sessions, only the expiry of a client's own explains why it has a new one.
+    let is_related = |change: &Period| {
+        let reopened = change.newly_expired().intersection(period.interval().value.nodes());
+        change.topic() != period.topic() || change == period || !reopened.is_empty()
+    };
+    sessions.into_iter().rfind(|change| !change.newly_expired().is_empty() && is_related(change))
 }

@@ -195,7 +195,7 @@ impl Lanes {
                 return format!("then {}s succeeded again", self.terms.request).into();
             }
             (LaneValue::Chosen(values), ..) => {
-                return format!("then {} was chosen", values[0]).into();
+                return format!("then {} was chosen", values[0].value).into();
             }
             (.., Recovery::Remaining) => return sentence!(self, "then only {} did", names),
             (_, ResourceKind::Lock, Recovery::Same) => "got it again",

@@ -1,7 +1,7 @@
 //! The words for lanes: the title of each, the label of an interval, and a sentence for its start.
 
 use protocol::{NodeId, NodeSet};
-use sim::{Phrase, Sentence, sentence};
+use sim::{Phrase, Reference, Sentence, sentence};
 
 use super::reading::role;
 use super::{
@@ -22,6 +22,17 @@ pub fn rounded_duration(us: u64) -> String {
         0..950 => tenths((us + 50) / 100, "ms"),
         950..999_500 => format!("{} ms", (us + 500) / 1_000),
         _ => tenths((us + 50_000) / 100_000, "s"),
+    }
+}
+
+/// `/a`, `/a and /b`, or `/a and 2 more`.
+pub(crate) fn key_list(keys: &[String]) -> Sentence {
+    let key = |name: &String| Sentence::from(name.as_str()).referring_to(Reference::key(name));
+    match keys {
+        [first, _, _, ..] => {
+            Sentence::join([key(first), format!("{} more", keys.len() - 1).into()], " and ")
+        }
+        _ => Sentence::join(keys.iter().map(key), " and "),
     }
 }
 
@@ -97,7 +108,7 @@ impl Lanes {
             }
             (LaneValue::Custom(clause, _), _) => clause.to_string(),
             (LaneValue::Conflict(nodes), _) => self.list(*nodes).into(),
-            (LaneValue::Chosen(values), _) => values.join(" and "),
+            (value @ LaneValue::Chosen(_), _) => value.chosen().join(" and "),
             (LaneValue::List { dead, .. }, _) if !dead.is_empty() => {
                 format!("still has {}", self.few_names(*dead))
             }
@@ -179,7 +190,13 @@ impl Lanes {
                 )
             }
             Topic::Queue(_) => self.queue_change(previous.waiters(), value.waiters()),
-            Topic::Sessions(kind) => self.sessions_change(*kind, previous, value),
+            Topic::Sessions(kind) => {
+                let change = self.sessions_change(*kind, previous, value);
+                match self.deleted_by_expiry(lane, index) {
+                    [] => change,
+                    keys => sentence!(self, "{}, which deletes {}", change, key_list(keys)),
+                }
+            }
             Topic::List(caller) => self.list_clause(*caller, value),
             Topic::Requests(client) => self.requests_clause(*client, previous, value),
             Topic::Leader | Topic::StaleLeaders | Topic::Masters => {
@@ -421,10 +438,10 @@ impl Lanes {
     fn value_clause(&self, value: &LaneValue) -> Sentence {
         match value {
             LaneValue::Chosen(values) if values.len() == 1 => {
-                format!("the value {} is chosen", values[0]).into()
+                format!("the value {} is chosen", values[0].value).into()
             }
-            LaneValue::Chosen(values) => {
-                format!("the values {} are chosen", values.join(" and ")).into()
+            LaneValue::Chosen(_) => {
+                format!("the values {} are chosen", value.chosen().join(" and ")).into()
             }
             LaneValue::Nobody => "no value is chosen".into(),
             _ => self.subject_and_verb(value.nodes(), ["knows the value", "know the value"]),

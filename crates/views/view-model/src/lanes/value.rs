@@ -100,9 +100,11 @@ pub enum LaneValue {
         open: NodeSet,
         /// The clients of which one has expired, and that have not opened another since.
         expired: NodeSet,
+        /// The znodes or keys that the latest expiry has deleted.
+        deleted: Rc<[String]>,
     },
-    /// The chosen values. More than one violates the protocol.
-    Chosen(Rc<[String]>),
+    /// The chosen values, each with the ballot that chose it. More than one violates the protocol.
+    Chosen(Rc<[Proposal]>),
     /// A caller has a list. It is right if both sets are empty.
     List {
         /// The instances that it uses, although they cannot serve it.
@@ -118,6 +120,15 @@ pub enum LaneValue {
     Stalled,
     /// What a problem says of its lane, as a clause in the present tense, and how good that is.
     Custom(Sentence, Health),
+}
+
+/// A value in a ballot of Paxos.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Proposal {
+    /// The value.
+    pub value: String,
+    /// The label of the ballot.
+    pub ballot: String,
 }
 
 /// A client that waits for a resource.
@@ -226,10 +237,22 @@ impl LaneValue {
         if let Self::Queue(waiters) = self { waiters } else { &[] }
     }
 
-    /// Whether users could not tell the two apart. They do not see the epoch of a leader.
+    /// The chosen values. Empty unless this is [`Self::Chosen`].
+    pub fn chosen(&self) -> Vec<&str> {
+        let Self::Chosen(proposals) = self else { return Vec::new() };
+        proposals.iter().map(|proposal| proposal.value.as_str()).collect()
+    }
+
+    /// Whether users could not tell the two apart. They do not see the epoch of a leader, the ballot
+    /// of a value, or what an earlier expiry has deleted.
     pub fn is_like(&self, other: &Self) -> bool {
-        if let Self::Leader { .. } | Self::Stuck { .. } = self {
-            discriminant(self) == discriminant(other) && self.nodes() == other.nodes()
+        if let Self::Leader { .. } | Self::Stuck { .. } | Self::Sessions { .. } | Self::Chosen(_) =
+            self
+        {
+            discriminant(self) == discriminant(other)
+                && self.nodes() == other.nodes()
+                && self.expired() == other.expired()
+                && self.chosen() == other.chosen()
         } else {
             self == other
         }

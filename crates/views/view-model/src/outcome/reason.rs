@@ -7,7 +7,7 @@ use std::ops::Range;
 use protocol::NodeSet;
 
 use super::{Finding, FindingKind, NoteSource, Outcome};
-use crate::{Health, Lane, LaneValue, Lanes, Topic};
+use crate::{Health, Lane, LaneValue, Lanes, Proposal, Topic};
 
 impl Outcome {
     /// The finding that the second sentence quotes: the diagnosis, or else the best key note.
@@ -68,19 +68,30 @@ impl Outcome {
         if note.is_relief && self.told_incident().is_some() {
             return false;
         }
-        // A proposal explains only its own value being chosen.
-        if let Some(proposal) = &note.proposal {
-            let chosen = self.lanes.get(&Topic::Chosen).map(|lane| &lane.last().value);
-            if !matches!(chosen, Some(LaneValue::Chosen(values)) if values.last() == Some(proposal))
-            {
-                return false;
-            }
+        if note.proposal.as_ref().is_some_and(|proposal| !self.is_about_choice(proposal)) {
+            return false;
         }
         let is_news = finding.is_new || self.baseline.is_none();
         match self.told_incident() {
             Some((lane, index)) => is_news && is_about(&self.lanes, lane, index, finding, source),
             None => is_news || note.is_routine,
         }
+    }
+
+    /// Whether the latest choice was made in the ballot of this proposal. If that choice is older
+    /// than the outcome, the news is that a later ballot keeps its value.
+    fn is_about_choice(&self, proposal: &Proposal) -> bool {
+        let lane = self.lanes.get(&Topic::Chosen);
+        let Some((last, earlier)) = lane.and_then(|lane| lane.intervals.split_last()) else {
+            return false;
+        };
+        let LaneValue::Chosen(chosen) = &last.value else { return false };
+        let value = proposal.value.as_str();
+        if last.step < self.from_step {
+            return last.value.chosen().contains(&value);
+        }
+        chosen.contains(proposal)
+            && earlier.iter().all(|before| !before.value.chosen().contains(&value))
     }
 }
 

@@ -2,11 +2,13 @@
 //!
 //! Invariant: it gives no reason of its own. It reads a lane aloud, and quotes the system.
 
+use protocol::NodeSet;
 use sim::{Sentence, sentence};
 
 use super::{Effect, Finding, FindingKind, Outcome};
 use crate::NarrationKind;
-use crate::{Health, Narration, Topic, rounded_duration};
+use crate::lanes::key_list;
+use crate::{Health, Narration, SessionKind, Topic, rounded_duration};
 
 /// Two findings that are less far apart happen at once.
 const INSTANT_US: u64 = 50;
@@ -26,12 +28,14 @@ impl Outcome {
             let length = rounded_duration(self.lanes.end_us - self.from_us);
             headline.push_str(&format!(" The look-ahead ends after {length}."));
         }
-        let detail = match self.reason().map(|finding| &finding.kind) {
+        let reason = match self.reason().map(|finding| &finding.kind) {
             _ if let Some(outage) = self.outage_of_servers() => self.lanes.outage_sentence(&outage),
             Some(FindingKind::Note(note, _)) if !note.is_loss => note.past.clone().finished(),
             Some(FindingKind::Diagnosis(diagnosis)) => diagnosis.clone().finished(),
             _ => Sentence::default(),
         };
+        let details = [reason].into_iter().chain(self.deletion_sentence());
+        let detail = Sentence::join(details.filter(|text| !text.is_empty()), " ");
         Narration { headline, detail, ..Narration::default() }
     }
 
@@ -175,12 +179,35 @@ impl Outcome {
         Some(sentence!(self.lanes, "After {length} as a stale {role}, {}", note.past).finished())
     }
 
+    /// What the expiries have deleted, which no other lane shows.
+    fn deletion_sentence(&self) -> Option<Sentence> {
+        let (kind, lane) = self.lanes.sessions()?;
+        let (mut keys, mut owners) = (Vec::new(), NodeSet::default());
+        for index in self.expiries(lane) {
+            keys.extend_from_slice(self.lanes.deleted_by_expiry(lane, index));
+            owners = owners.union(lane.newly_expired(index));
+        }
+        let (plural, verb) = match keys.len() {
+            0 => return None,
+            1 => ("", "was"),
+            _ => ("s", "were"),
+        };
+        let key = if kind == SessionKind::Session { "ephemeral znode" } else { "key" };
+        let session = format!("{}{}", kind.noun(), if owners.count() == 1 { "" } else { "s" });
+        Some(sentence!(
+            self.lanes,
+            "The {key}{plural} {} {verb} deleted along with the {session} of {}.",
+            key_list(&keys),
+            self.lanes.list(owners)
+        ))
+    }
+
     fn violation_clause(&self) -> Option<Sentence> {
         let FindingKind::Violation { invariant, evidence } = &self.told_violation()?.kind else {
             return None;
         };
         let stop = if evidence.ends_with(['.', '?', '!']) { "" } else { "." };
-        let verdict = sentence!(self.lanes, "{}{stop} That violates {invariant}", evidence);
+        let verdict = sentence!(self.lanes, "{}{stop} That violates “{invariant}”", evidence);
         if self.told_lane().is_some() {
             return Some(sentence!(self.lanes, "{}. {}", verdict, self.reading().capitalised()));
         }

@@ -1,7 +1,7 @@
 //! A user who takes their time over an experiment, remembers the captions, and times the result.
 
 use system_api::{Cue, Experiment};
-use view_model::{LaneValue, Lanes, RequestTally, Selection, Topic};
+use view_model::{Lanes, RequestTally, Selection, Topic};
 
 use super::{FRAME_MS, User};
 use crate::features::faults::partition::PartitionEdit;
@@ -212,7 +212,7 @@ impl Visitor {
     pub(super) fn chosen(&self) -> Vec<String> {
         let lanes = self.lanes();
         let last = lanes.get(&Topic::Chosen).unwrap().last();
-        if let LaneValue::Chosen(values) = &last.value { values.to_vec() } else { Vec::new() }
+        last.value.chosen().into_iter().map(str::to_owned).collect()
     }
 
     /// How many requests have succeeded since the playground opened, and how many have failed.

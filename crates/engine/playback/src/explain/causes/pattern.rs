@@ -111,9 +111,12 @@ impl Pattern {
     /// For each interval with the value, how much of it lies between the two times.
     fn overlaps_us<'a>(&'a self, lanes: &'a Lanes) -> impl Iterator<Item = u64> {
         let value = &self.period.interval().value;
-        // A leader that was never deposed has not been elected again.
+        // A leader that was never deposed has not been elected again, and a session that never
+        // ended has not been replaced. But a wait is the same however early it began.
+        let earlier = &self.period.lane().intervals[..self.period.index()];
         let is_return = !self.period.is_lasting()
-            && self.period.predecessor().is_some_and(|it| it.value.is_like(value));
+            && !matches!(value, LaneValue::Queue(_))
+            && earlier.iter().any(|before| before.value.is_like(value));
         self.in_range(lanes)
             .filter(move |it| self.has_value(it) && (!is_return || self.earliest_us <= it.from_us))
             .map(|it| it.to_us.min(self.to_us) - it.from_us.max(self.from_us))

@@ -76,9 +76,16 @@ impl Period {
         )
     }
 
-    /// The incident that the summary of a run tells, if it has ended by the playhead.
+    /// The incident that the summary of a run tells, if it has ended by the playhead. Without an
+    /// incident, the latest expiry that it tells.
     pub fn ended_incident(simulation: &Simulation) -> Option<Self> {
-        let incident = Self::of_outcome(&what_if::summary_of_lanes(simulation.timeline()))?;
+        let summary = what_if::summary_of_lanes(simulation.timeline());
+        let Some(incident) = Self::of_outcome(&summary) else {
+            let (_, lane) = summary.lanes.sessions()?;
+            let index = summary.expiries(lane).pop()?;
+            let lanes = Rc::new(summary.lanes.clone());
+            return Self::find(&lanes, summary.step, &lane.topic, &lane.intervals[index]);
+        };
         (incident.span().end < incident.lanes.end_us).then_some(incident)
     }
 
@@ -241,7 +248,7 @@ impl Period {
 
     /// The clients whose sessions expire at its start.
     pub fn newly_expired(&self) -> NodeSet {
-        self.interval().value.expired().without(self.previous_value().expired())
+        self.lane().newly_expired(self.index)
     }
 
     /// The latest interval up to this one that is worth a question. A list that is right again is

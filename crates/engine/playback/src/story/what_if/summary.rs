@@ -32,6 +32,10 @@ pub(crate) fn summary(timeline: &Timeline) -> Outcome {
         // Notes from elsewhere in the run would be taken for the reason of the violation.
         _ if violation.is_some() && outcome.conflict().is_none() => None,
         (Some(lane), Effect::Incident(index)) => Some(steps_of_incident(timeline, lane, index)),
+        // The ballot that has chosen the value may precede every fault.
+        (Some(lane), _) if lane.topic == Topic::Chosen && 0 < lane.last().from_us => {
+            Some(0..=outcome.step)
+        }
         // The faults have caused no incident, so their notes tell what they did instead.
         (Some(lane), _) => {
             let mut faults = outcome.lanes.injections.iter();

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use protocol::{NodeId, NodeSet};
 use serde_json::Value;
-use view_model::{LaneValue, Topic};
+use view_model::{LaneValue, Proposal, Topic};
 
 use super::cluster::{Cluster, filter, notes, text};
 use super::{Instant, Reader, Verdict};
@@ -24,12 +24,18 @@ impl States {
         let prefix = if cluster.config["roles"] == "apart" { "a" } else { "s" };
         let acceptors = cluster.group(prefix).count();
         let chosen = self.accepted.iter().filter(|(_, nodes)| acceptors < 2 * nodes.count());
-        let mut values: Vec<String> = chosen.map(|((_, value), _)| value.clone()).collect();
-        values.dedup();
-        let expected = match (values.is_empty(), self.has_proposal) {
+        let mut chosen: Vec<Proposal> = chosen
+            .map(|((ballot, value), _)| Proposal { value: value.clone(), ballot: ballot.clone() })
+            .collect();
+        // Several ballots may have chosen a value, and the lane must name one of them.
+        if let LaneValue::Chosen(told) = now.value(&Topic::Chosen) {
+            chosen.sort_by_key(|proposal| (proposal.value.clone(), !told.contains(proposal)));
+        }
+        chosen.dedup_by_key(|proposal| proposal.value.clone());
+        let expected = match (chosen.is_empty(), self.has_proposal) {
             (true, false) => LaneValue::Idle,
             (true, true) => LaneValue::Nobody,
-            (false, _) => LaneValue::Chosen(values.into()),
+            (false, _) => LaneValue::Chosen(chosen.into()),
         };
         now.expect(&Topic::Chosen, &expected)?;
         let learners = filter(cluster.up, |node| {
