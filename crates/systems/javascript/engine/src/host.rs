@@ -5,6 +5,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use boa_engine::builtins::promise::{OperationType, Promise};
+use boa_engine::context::intrinsics::Intrinsics;
 use boa_engine::context::time::JsInstant;
 use boa_engine::context::{Clock, HostHooks};
 use boa_engine::job::{Job, JobExecutor, PromiseJob};
@@ -13,6 +14,7 @@ use boa_engine::vm::{CallFrame, SourcePath};
 use boa_engine::{Context, JsError, JsNativeError, JsObject, JsResult, JsString};
 use javascript_wire::{Boot, Clocks, Effect, Failure, FailureKind, Location, limits};
 
+use crate::global::Global;
 use crate::interface::{Callbacks, Disk, Library, Modules, Stdio, Timers, imports};
 use crate::journal::Journal;
 use crate::source;
@@ -22,6 +24,7 @@ use crate::work::Work;
 /// No borrow of a field may last while JavaScript runs, because that code may call the host.
 pub(crate) struct Host {
     pub(crate) boot: Boot,
+    pub(crate) global: Global,
     pub(crate) now: Cell<Clocks>,
     /// The state of the generator.
     pub(crate) random: Cell<u64>,
@@ -103,6 +106,7 @@ impl Host {
         Self {
             random: Cell::new(boot.seed),
             boot,
+            global: Global::new(),
             now: Cell::new(Clocks { monotonic_us: 0, wall_us: 0 }),
             step: RefCell::default(),
             disk: RefCell::default(),
@@ -188,6 +192,11 @@ impl Host {
     }
 }
 
+/// The value of `globalThis`.
+pub(crate) fn global_object(context: &Context) -> JsObject {
+    Host::of(context).global.object.clone()
+}
+
 fn stopped() -> JsError {
     JsNativeError::error().with_message("the node has been stopped").into()
 }
@@ -216,6 +225,15 @@ impl Clock for Host {
 }
 
 impl HostHooks for Host {
+    fn create_global_object(&self, intrinsics: &Intrinsics) -> JsObject {
+        self.global.object.set_prototype(Some(intrinsics.constructors().object().prototype()));
+        self.global.proxy.clone()
+    }
+
+    fn create_global_this(&self, _: &Intrinsics) -> Option<JsObject> {
+        Some(self.global.object.clone())
+    }
+
     fn promise_rejection_tracker(
         &self,
         promise: &JsObject<Promise>,

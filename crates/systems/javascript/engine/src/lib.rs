@@ -27,6 +27,7 @@
 
 mod builtins;
 mod exception;
+mod global;
 mod handlers;
 mod host;
 mod inspect;

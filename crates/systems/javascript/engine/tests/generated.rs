@@ -1,4 +1,5 @@
-//! Programs that are generated from a grammar print what they print in Node.js.
+//! Programs that are generated from a grammar print what they print in Node.js, and the same
+//! on every node.
 //!
 //! `SYNOD_PROGRAM_SEED` sets the first seed, and `SYNOD_PROGRAMS` their number. A difference is
 //! shrunk before it is reported.
@@ -10,6 +11,7 @@ use std::panic::catch_unwind;
 
 use self::grammar::{Derivation, Flags, Grammar, Random};
 use self::shrink::shrink;
+use crate::harness::STARTS;
 use crate::oracle::{Program, has_node, run_in_node};
 
 /// The variables and functions that every program begins with.
@@ -47,13 +49,17 @@ impl Outputs {
     }
 }
 
+fn with_prelude(text: &str) -> String {
+    let (mode, body) = text.split_once('\n').expect("the first line sets the mode");
+    format!("{mode}\n{PRELUDE}{body}")
+}
+
 /// Runs each text in both. One that reaches a limit of Synod has no outputs: it may never end.
 fn run(texts: &[String]) -> Vec<Option<Outputs>> {
     let mut programs = Vec::new();
     let mut simulated = Vec::new();
     for (index, text) in texts.iter().enumerate() {
-        let (mode, body) = text.split_once('\n').expect("the first line sets the mode");
-        let program = Program::read(index.to_string(), &format!("{mode}\n{PRELUDE}{body}"));
+        let program = Program::read(index.to_string(), &with_prelude(text));
         let lines = catch_unwind(|| program.simulate_within_limits())
             .unwrap_or_else(|_| Some(vec!["a panic".to_owned()]));
         if lines.is_some() {
@@ -123,6 +129,27 @@ fn generated_programs_do_what_they_do_in_node() {
     assert!(differing.is_empty(), "these seeds differ: {differing:?}\n\n{}", reports.join("\n\n"));
     assert!(lines >= 3 * count, "the programs printed only {lines} lines");
     assert!(unfinished <= count.div_ceil(50), "{unfinished} programs were not compared");
+}
+
+#[test]
+#[ignore = "slow: runs many programs on seven nodes"]
+fn generated_programs_do_the_same_on_each_node() {
+    let ordinary = Grammar::read(include_str!("generated/grammar.txt"));
+    let globals = Grammar::read(include_str!("generated/globals.txt"));
+    let first = variable("SYNOD_PROGRAM_SEED", 1);
+    let count = variable("SYNOD_PROGRAMS", test_tier::pick(30, 1_000));
+    let mut lines = 0;
+    for seed in first..first + count {
+        let text = |grammar: &Grammar| grammar.text(&generate(grammar, seed));
+        for text in [with_prelude(&text(&ordinary)), text(&globals)] {
+            let outputs = Program::read(seed.to_string(), &text).simulate_on(STARTS);
+            for (index, output) in outputs.iter().enumerate() {
+                assert_eq!(*output, outputs[0], "start {index} of seed {seed}:\n{text}");
+            }
+            lines += outputs[0].as_ref().map_or(0, Vec::len);
+        }
+    }
+    assert!(lines >= 10 * count, "the programs printed only {lines} lines");
 }
 
 #[test]

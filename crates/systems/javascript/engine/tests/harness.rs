@@ -7,6 +7,9 @@ use javascript_wire::{Boot, Change, Clocks, Effect, Failure, Input, Request, Res
 /// The wall clock when the monotonic clock is at zero: 2024-01-01.
 const EPOCH_US: u64 = 1_704_067_200_000_000;
 
+/// More than the shapes that one of boa's inline caches holds.
+pub(crate) const STARTS: usize = 7;
+
 pub(crate) struct Node {
     pub(crate) context: u32,
     pub(crate) now_us: u64,

@@ -2,15 +2,11 @@
 
 use javascript_wire::Boot;
 
-use crate::harness::{Node, boot, failure, lines};
+use crate::harness::{Node, STARTS, boot, failure, lines};
 
-/// More than the shapes that one of boa's inline caches holds.
-const STARTS: usize = 6;
-
-/// Prints the objects that an earlier start has marked, and then marks all that it can reach. It
-/// avoids the names that would keep its bytecode from being shared.
+/// Prints the objects that an earlier start has marked, and then marks all that it can reach.
 const VANDAL: &str = r"
-const parentOf = Object['getProto' + 'typeOf'];
+const parentOf = Object.getPrototypeOf;
 let starts = 0;
 class Counter { static #count = 0; static next() { return ++this.#count; } }
 function onStart(node) {
@@ -62,23 +58,65 @@ fn changed_globals_and_prototypes_stay_in_their_node() {
     }
 }
 
+/// A global name, code that calls `read` to read it, and the types that it reads in Node.js.
+const CHANGED_GLOBALS: &[(&str, &str, &str)] = &[
+    ("a", "a = 1; read(); a = ''; read(); delete a; read()", "number string ReferenceError"),
+    ("b", "a = 1; b = ''; read(); delete a; c = true; read()", "string string"),
+    (
+        "valueOf",
+        "read(); read(); valueOf = 5; read(); delete valueOf; read()",
+        "function function number function",
+    ),
+    (
+        "b",
+        "Object.prototype.a = 1; Object.prototype.b = ''; read();
+         delete Object.prototype.a; Object.prototype.c = true; read()",
+        "string string",
+    ),
+    (
+        "a",
+        "Object.prototype.a = 1; read(); delete Object.prototype.a; read()",
+        "number ReferenceError",
+    ),
+    ("a", "globalThis.__proto__.a = 1; read(); a = ''; read()", "number string"),
+    (
+        "a",
+        "const parent = { a: 1 }; Object.setPrototypeOf(globalThis, parent); read();
+         Object.defineProperty(parent, 'a', { get: () => '' }); read();
+         Object.setPrototypeOf(globalThis, null); read()",
+        "number string ReferenceError",
+    ),
+    (
+        "a",
+        "Object.defineProperty(globalThis, 'a', { configurable: true, get() {
+           delete globalThis.a; globalThis.b = true; return globalThis.a = 2;
+         } }); read(); read()",
+        "number number",
+    ),
+    (
+        "a",
+        "Object.defineProperty(globalThis, 'a', { configurable: true, get() {
+           return Object.defineProperty(this, 'a', { value: {} }).a;
+         } }); read(); read()",
+        "object object",
+    ),
+    ("a", "a = 1; read(); globalThis.__defineGetter__('a', () => ''); read()", "number string"),
+];
+
 #[test]
-fn cached_globals_read_alike_in_each_node() {
-    let changes = [
-        "Object.prototype.a = 1; Object.prototype.b = 2; read();
-         delete Object.prototype.a; Object.prototype.c = 3;",
-        "Object.defineProperty(globalThis, 'b', { configurable: true, get() {
-           delete globalThis.b; globalThis.a = 1; globalThis.c = 3; return globalThis.b = 2;
-         } }); read();",
-    ];
-    let main = "const read = () => b; require('./change.js')(read);
-        function onStart() { console.log(read()); }";
-    for change in changes {
-        let change = format!("module.exports = (read) => {{ {change} }};");
-        let files = [("node.js", main), ("change.js", change.as_str())];
-        let nodes: Vec<_> = (0..STARTS).map(|_| Node::boot(boot(&files))).collect();
-        for (_, response) in &nodes {
-            assert_eq!(*response, nodes[0].1);
+fn changed_globals_read_rightly_in_each_node() {
+    for (name, change, expected) in CHANGED_GLOBALS {
+        let code = format!(
+            "const types = [];
+             function read() {{
+               try {{ const value = {name}; types.push(typeof value); }}
+               catch (error) {{ types.push(error.name); }}
+             }}
+             function onStart() {{ {change}; console.log(types.join(' ')); }}"
+        );
+        let nodes: Vec<_> = (0..STARTS).map(|_| Node::start(&code)).collect();
+        for (index, (_, response)) in nodes.iter().enumerate() {
+            assert_eq!(lines(response), [*expected], "start {index} of {change}");
         }
     }
 }
@@ -126,7 +164,7 @@ fn later_start_fails_like_the_first() {
 #[test]
 fn later_start_compiles_nothing() {
     let allocations = |functions: usize| {
-        let unused = "() => { for (const peer of node.peers) node.send(peer, { type: 'A' }); };\n";
+        let unused = "() => { for (const peer of node.peers) node.send(peer, Map.prototype); };\n";
         let code =
             format!("function onStart() {{}} function unused() {{ {} }}", unused.repeat(functions));
         let start = |_| allocation_counter::measure(|| drop(Node::start(&code))).count_total;

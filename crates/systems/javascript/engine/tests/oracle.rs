@@ -45,8 +45,21 @@ impl Program {
 
     /// The same, or nothing if it reaches a limit.
     pub(crate) fn simulate_within_limits(&self) -> Option<Vec<String>> {
+        self.finish(self.start())
+    }
+
+    /// The same for each of several nodes, which all start before the first one goes on.
+    pub(crate) fn simulate_on(&self, nodes: usize) -> Vec<Option<Vec<String>>> {
+        let started: Vec<_> = (0..nodes).map(|_| self.start()).collect();
+        started.into_iter().map(|node| self.finish(node)).collect()
+    }
+
+    fn start(&self) -> (Node, Response) {
         let files: Vec<_> = self.files.iter().map(|(name, text)| (&**name, &**text)).collect();
-        let (mut node, mut response) = Node::boot(boot(&files));
+        Node::boot(boot(&files))
+    }
+
+    fn finish(&self, (mut node, mut response): (Node, Response)) -> Option<Vec<String>> {
         let mut lines = Vec::new();
         loop {
             let (effects, failure) = match response {

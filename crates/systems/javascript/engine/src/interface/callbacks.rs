@@ -10,7 +10,7 @@ use javascript_wire::{CALLBACK_TIMER, Effect, limits};
 use super::library;
 use super::node::{forbid_in_report, misuse, timer_us};
 use crate::exception::settle;
-use crate::host::Host;
+use crate::host::{Host, global_object};
 use crate::native::{Native, key, method, methods, object, put};
 use crate::text::grouped;
 use crate::work;
@@ -101,7 +101,7 @@ impl Callbacks {
 }
 
 pub(super) fn install(context: &Context) {
-    methods(&context.global_object(), FUNCTIONS, context);
+    methods(&global_object(context), FUNCTIONS, context);
     let prototype = object(context);
     methods(&prototype, HANDLE, context);
     let host = Host::of(context);

@@ -6,7 +6,7 @@ use boa_engine::{Context, JsArgs, JsObject, JsResult, JsValue};
 use javascript_wire::{Effect, limits};
 
 use super::{maelstrom, unavailable};
-use crate::host::Host;
+use crate::host::{Host, global_object};
 use crate::inspect::inspect;
 use crate::native::{Native, as_text, key, string};
 use crate::text::printable;
@@ -95,7 +95,7 @@ fn fill(template: &str, values: &mut Iter<'_, JsValue>, context: &mut Context) -
 }
 
 fn placeholder(kind: char, value: &JsValue, context: &mut Context) -> JsResult<String> {
-    let global = context.global_object();
+    let global = global_object(context);
     let mut call = |owner: &JsObject, name| {
         let function = owner.get(key(name), context)?.to_object(context)?;
         function.call(&JsValue::undefined(), std::slice::from_ref(value), context)

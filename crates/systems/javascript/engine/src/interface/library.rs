@@ -15,7 +15,7 @@ use boa_engine::{
 };
 
 use super::unavailable;
-use crate::host::Host;
+use crate::host::{Host, global_object};
 use crate::native::{function, key, object, put};
 use crate::work;
 
@@ -98,7 +98,7 @@ pub(super) fn install(context: &Context) {
             .set(function(name, set, context))
             .enumerable(false)
             .configurable(true);
-        context.global_object().insert_property(key(name), accessor);
+        global_object(context).insert_property(key(name), accessor);
     }
 }
 

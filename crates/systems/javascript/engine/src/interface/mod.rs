@@ -22,11 +22,12 @@ pub(crate) use self::maelstrom::Stdio;
 pub(crate) use self::modules::Modules;
 pub(crate) use self::node::Timers;
 pub(crate) use self::report::Report;
+use crate::host::global_object;
 use crate::native::{methods, put};
 
 /// Defines the global names.
 pub(crate) fn install(context: &mut Context) -> JsResult<()> {
-    let global = context.global_object();
+    let global = global_object(context);
     put(&global, "global", global.clone());
     put(&global, "console", console::create(context)?);
     put(

@@ -3,7 +3,7 @@
 use boa_engine::property::PropertyDescriptor;
 use boa_engine::{Context, JsArgs, JsError, JsObject, JsResult, JsValue, NativeFunction};
 
-use crate::host::Host;
+use crate::host::{Host, global_object};
 use crate::native::{Native, function, key, key_text, method, methods, object};
 use crate::text::{printable, quoted};
 
@@ -113,8 +113,8 @@ pub(super) fn install(context: &mut Context) -> JsResult<()> {
             .set(refusal(name, None, context))
             .enumerable(false)
             .configurable(true);
-        context.global_object().delete_property_or_throw(key(name), context)?;
-        context.global_object().insert_property(key(name), accessor);
+        global_object(context).delete_property_or_throw(key(name), context)?;
+        global_object(context).insert_property(key(name), accessor);
     }
     Ok(())
 }

@@ -101,16 +101,12 @@ impl Prepared {
         if !self.is_shared {
             return self.evaluate(context)?.to_object(context);
         }
-        let may_share = !shared::may_mislead_caches(&Host::of(context).boot.files);
-        if may_share && let Some(factory) = self.factory.get() {
+        if let Some(factory) = self.factory.get() {
             return shared::call(factory, context)?.to_object(context);
         }
         let factory = shared::in_blank_realm(context, |context| self.evaluate(context))?;
         let factory = factory.to_object(context)?;
-        if may_share {
-            self.factory.get_or_init(|| factory.clone());
-        }
-        shared::call(&factory, context)?.to_object(context)
+        shared::call(self.factory.get_or_init(|| factory), context)?.to_object(context)
     }
 
     fn evaluate(&self, context: &mut Context) -> JsResult<JsValue> {

@@ -6,6 +6,7 @@ use boa_engine::{
     Context, JsArgs, JsNativeError, JsObject, JsResult, JsSymbol, JsValue, NativeFunction,
 };
 
+use crate::host::global_object;
 use crate::inspect::describe;
 use crate::native::{Native, call_static, function, key, type_error};
 use crate::{builtins, journal, work};
@@ -58,7 +59,7 @@ pub(crate) fn install(context: &Context) {
     let native = |name, body: Native| function(name, NativeFunction::from_fn_ptr(body), context);
     let define = |name, property: PropertyDescriptorBuilder| {
         let fixed = property.configurable(false).enumerable(false);
-        context.global_object().insert_property(key(name), fixed);
+        global_object(context).insert_property(key(name), fixed);
     };
     let constant = |name, body| {
         define(name, PropertyDescriptor::builder().value(native(name, body)).writable(false));

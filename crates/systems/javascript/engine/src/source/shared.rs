@@ -8,30 +8,24 @@
 //!
 //! A native function cannot move its caller, because boa restores the realm when it returns. The
 //! job executor can, so the factory begins with an `import()`, whose job is discarded.
+//!
+//! Running changes nothing in bytecode but its inline caches, so those must stay empty. `keys` sees
+//! to that for properties, and `global` for global names.
 
-use std::mem::ManuallyDrop;
 use std::ops::ControlFlow;
 
 use boa_engine::ast::Expression;
 use boa_engine::ast::pattern::ObjectPatternElement;
 use boa_engine::ast::visitor::{VisitWith, Visitor};
-use boa_engine::context::DefaultHooks;
-use boa_engine::object::shape::RootShape;
 use boa_engine::realm::Realm;
 use boa_engine::{Context, JsObject, JsResult, JsValue};
 
 use super::Format;
 use super::tree::Tree;
+use crate::global::blank_realm;
 
 /// The first statement of a factory.
 pub(super) const ENTER: &str = "import(0);";
-
-thread_local! {
-    // When a thread ends, boa frees its whole heap, possibly before this would be dropped.
-    static BLANK: ManuallyDrop<Realm> = ManuallyDrop::new(
-        Realm::create(&DefaultHooks, &RootShape::default()).expect("a realm can always be created"),
-    );
-}
 
 /// The realm that the running factory is to enter.
 struct Destination(Realm);
@@ -41,7 +35,7 @@ pub(super) fn in_blank_realm<T>(
     context: &mut Context,
     compile: impl FnOnce(&mut Context) -> T,
 ) -> T {
-    let own = context.enter_realm(BLANK.with(|blank| Realm::clone(blank)));
+    let own = context.enter_realm(blank_realm());
     let result = compile(context);
     context.enter_realm(own);
     result
@@ -67,17 +61,6 @@ pub(crate) fn move_factory(context: &mut Context) -> bool {
 /// Whether nodes can share the bytecode of this file. Otherwise each compiles its own.
 pub(super) fn is_possible(tree: &Tree<'_>) -> bool {
     tree.root.format() == Format::CommonJs && tree.root.visit(&mut Obstacles).is_continue()
-}
-
-/// Whether any of these files names a way to change a prototype, or to give the global object a
-/// getter. Then each node compiles all of them itself.
-///
-/// The bytecode caches where a global name is stored, and boa misses those changes. It stops
-/// caching after a few realms, so with shared bytecode only the first nodes would read a wrong value.
-pub(super) fn may_mislead_caches(files: &[(String, String)]) -> bool {
-    const NAMES: [&str; 5] =
-        ["prototype", "PrototypeOf", "__proto__", "definePropert", "__defineGetter__"];
-    files.iter().any(|(_, text)| NAMES.iter().any(|name| text.contains(name)))
 }
 
 /// Stops at code for which boa keeps state outside the realm.
