@@ -19,17 +19,20 @@ mod show;
 mod shrink;
 mod why;
 
+use std::collections::BTreeSet;
 use std::ffi::OsString;
 use std::io;
 
+use clap::parser::ValueSource;
 use clap::{Arg, ArgMatches, CommandFactory, FromArgMatches, Parser};
 
 use crate::base::{BUILD, Failure};
 use crate::input::source::Source;
 use crate::input::{node, values};
 use crate::limits::code_time::{self, TimeLimits};
+use crate::limits::engine;
 use crate::limits::memory::MemoryLimit;
-use crate::output::json_promise;
+use crate::output::{ignored, json_promise};
 
 const TEMPLATE: &str = "{usage-heading} {usage}\n\n{about-with-newline}\n{all-args}{after-help}";
 
@@ -152,8 +155,11 @@ pub(crate) struct Limits {
 
 /// Reads the command and its limits, if it has any. Exits after the help, the version or an error.
 pub(crate) fn read() -> (Command, Option<Limits>) {
-    let matches = definition().get_matches();
+    let mut definition = definition();
+    let matches = definition.get_matches_mut();
     let (name, options) = matches.subcommand().expect("a command is required");
+    let subcommand = definition.find_subcommand(name).expect("it has been parsed");
+    ignored::set_entered(entered(subcommand, options));
     if value(options, "json") == Some(true) {
         json_promise::promise_json();
     }
@@ -170,6 +176,17 @@ pub(crate) fn read() -> (Command, Option<Limits>) {
     (Command::from_arg_matches(&matches).unwrap_or_else(|error| error.exit()), limits)
 }
 
+/// The long names of the options on the command line.
+fn entered(command: &clap::Command, options: &ArgMatches) -> BTreeSet<String> {
+    let is_entered = |option: &&Arg| {
+        let id = option.get_id();
+        options.ids().any(|present| present == id)
+            && options.value_source(id.as_str()) == Some(ValueSource::CommandLine)
+    };
+    let names = command.get_arguments().filter(is_entered).filter_map(Arg::get_long);
+    names.map(|name| format!("--{name}")).collect()
+}
+
 /// The value of an option, if the command has that option and it is set.
 fn value<T: Copy + Send + Sync + 'static>(options: &ArgMatches, id: &str) -> Option<T> {
     options.try_get_one(id).ok().flatten().copied()
@@ -177,6 +194,16 @@ fn value<T: Copy + Send + Sync + 'static>(options: &ArgMatches, id: &str) -> Opt
 
 /// Executes a command, and returns its exit status.
 pub(crate) fn execute(command: &Command) -> Result<u8, Failure> {
+    let status = dispatch(command)?;
+    // `grade` leaves the code to its workers, and their options are not the user's.
+    if !engine::has_run() && !matches!(command, Command::Grade(_) | Command::GradeWorker) {
+        let reason = "it is for your own code, and this command ran none";
+        ignored::warn(&["--console", "--max-step-time", "--max-time"], reason);
+    }
+    Ok(status)
+}
+
+fn dispatch(command: &Command) -> Result<u8, Failure> {
     // Not locked, because the watchdog may have to write the result.
     let mut out = io::stdout();
     match command {

@@ -4,5 +4,6 @@ pub(crate) mod edn;
 pub(crate) mod jepsen_text;
 pub(crate) mod node;
 pub(crate) mod reading;
+pub(crate) mod settings;
 pub(crate) mod source;
 pub(crate) mod values;

@@ -1,6 +1,7 @@
 //! Output files, warnings, progress, and text that is safe to print.
 
 mod file;
+pub(crate) mod ignored;
 pub(crate) mod json_promise;
 pub(crate) mod progress;
 

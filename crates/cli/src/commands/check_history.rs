@@ -15,7 +15,7 @@ use verify::linearizability::{
 
 use crate::base::Failure;
 use crate::input::{edn, jepsen_text, reading, values};
-use crate::output;
+use crate::output::{self, ignored};
 
 /// The time limit if neither `--timeout` nor `--max-states` is given.
 const TIMEOUT: Duration = Duration::from_mins(1);
@@ -54,6 +54,9 @@ fn read_model(name: &str) -> Result<Model, &'static str> {
 
 /// Checks a history, writes the verdict, and returns the exit status.
 pub(crate) fn check_history(options: &CheckHistory, out: &mut dyn Write) -> Result<u8, Failure> {
+    if options.model == Model::Mutex {
+        ignored::warn(&["--initial"], "a mutex has no value, and always starts free");
+    }
     let file = &options.file;
     let bytes = reading::read_bytes(file, u64::MAX);
     let bytes = bytes.map_err(|error| reading::invalid(file, HistoryError::Unreadable(error)))?;

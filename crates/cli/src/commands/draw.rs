@@ -9,6 +9,7 @@ use playback::{Seek, Simulation, StopReason};
 use render::layout;
 use render::svg::{self, Theme};
 use run_format::SavedRun;
+use scene::Panel;
 use sequence_diagram::{Export, Filter, Format};
 use strip::{Density, Strip};
 use system_api::ThumbnailView;
@@ -16,7 +17,7 @@ use system_api::ThumbnailView;
 use crate::base::{Failure, STEPS};
 use crate::input::source::Source;
 use crate::input::values;
-use crate::output;
+use crate::output::{self, ignored};
 
 /// Draw the cluster at a given time, a sequence diagram, or the strip
 ///
@@ -43,7 +44,7 @@ pub(crate) struct Options {
     /// light, dark or projector, which is three times as large
     #[arg(long, default_value = "light", value_parser = read_theme)]
     theme: Theme,
-    /// Layout size, from 240x180 to 4000x3000 [default: 960x600, or 640x400 for projector]
+    /// Layout size, from 240x180 to 4000x3000. A strip takes only the width, and a sequence diagram at least the width that it needs [default: 960x600, or 640x400 for projector]
     #[arg(long, value_name = "WIDTHxHEIGHT", value_parser = read_size)]
     size: Option<(u16, u16)>,
     /// Include the table of logs, ballots or certificates
@@ -97,8 +98,11 @@ pub(crate) fn draw(options: &Options) -> Result<(), Failure> {
     if let Some(error) = conflict {
         return Err(Failure::Input(error.to_owned()));
     }
-    let svg_file =
-        Some(out_path).filter(|_| matches!(options.format, Format::Svg | Format::Figure));
+    let is_picture = matches!(options.format, Format::Svg | Format::Figure);
+    if !is_picture {
+        ignored::warn(&["--theme", "--size"], "this --format is text, which another program draws");
+    }
+    let svg_file = Some(out_path).filter(|_| is_picture);
     let extension = svg_file.and_then(|path| Path::new(path).extension());
     if let Some(other) = extension.filter(|it| !it.eq_ignore_ascii_case("svg")) {
         return Err(Failure::Input(format!(
@@ -131,11 +135,18 @@ fn render(saved: &SavedRun, options: &Options) -> Result<String, String> {
     let (width, height) = options.size.unwrap_or(default_size);
     if view == View::Strip {
         let strip = choose_strip(&mut sim, options.from_us)?;
-        return Ok(strip::svg(&strip, width.into(), Density::Roomy, &options.theme));
+        let picture = strip::svg(&strip, width.into(), Density::Roomy, &options.theme);
+        let notice = sim.scene(scene::Window::default()).notice;
+        return Ok(svg::with_notice(picture, "Strip", &notice, &options.theme));
     }
     let frame = sim.frame(scene::Window::default());
     if options.view == Some(View::Tree) && render::tree::panel(&frame.scene).is_none() {
         return Err("This system has no tree: use --view cluster".to_owned());
+    }
+    let is_table =
+        |panel: &Panel| matches!(panel, Panel::Log(_) | Panel::Grid(_) | Panel::Chart(_));
+    if !frame.scene.panels.iter().any(is_table) {
+        ignored::warn(&["--logs"], "this run has no such table at that moment");
     }
     let arrange = if view == View::Tree { layout::tree::arrange } else { layout::arrange };
     let layout = arrange(&frame.scene, f64::from(width), f64::from(height));

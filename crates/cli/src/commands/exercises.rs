@@ -8,7 +8,7 @@ use exercises::{Exercise, Step};
 
 use crate::base::Failure;
 use crate::input::node::exercise;
-use crate::output::{self, write_columns};
+use crate::output::{self, ignored, write_columns};
 
 /// List the built-in exercises, or print the starter code of one
 #[derive(clap::Args)]
@@ -27,6 +27,7 @@ pub(crate) struct Options {
 /// Lists all built-in steps, or prints the starter code of one, or the type file.
 pub(crate) fn exercises(options: &Options, out: &mut dyn Write) -> Result<(), Failure> {
     if options.types {
+        ignored::warn(&["--step"], "the types are the same for every step");
         return Ok(write!(out, "{}\n{}", exercises::TYPES, exercises::PROBLEM_TYPES)?);
     }
     let Some(name) = &options.exercise else {

@@ -4,11 +4,13 @@
 mod bugs;
 mod check;
 mod excused;
+mod fixed;
 
 use std::ffi::OsString;
 use std::io::{self, Write};
 use std::ops::{ControlFlow, Range};
 
+use clap::builder::Resettable;
 use run_format::duration::show_us;
 use serde_json::{Value, json};
 use system_api::SystemEntry;
@@ -16,14 +18,28 @@ use verify::fuzz::{Count, FuzzFailure, Fuzzer, Outcome, Report};
 
 use self::check::CheckOptions;
 use self::excused::ExcusedRuns;
+use self::fixed::{Caveats, FixedSettings};
 use crate::base::Failure;
 use crate::input::node::{self, NodeOptions};
 use crate::input::{source, values};
 use crate::limits::batch::Jobs;
-use crate::output;
 use crate::output::progress::Progress;
+use crate::output::{self, ignored};
 
 const NO_LINK: &str = "The run is too long for a link.";
+
+/// The options that have no effect on a built-in system.
+const FOR_CODE: [&str; 9] = [
+    "--workload",
+    "--problem",
+    "--exercise",
+    "--step",
+    "--crashes",
+    "--save",
+    "--console",
+    "--max-step-time",
+    "--max-time",
+];
 
 /// Check the invariants under random faults, for many seeds
 ///
@@ -31,9 +47,13 @@ const NO_LINK: &str = "The run is too long for a link.";
 /// each violation with a link to its run, then how often each fault was injected and each coverage
 /// goal was reached, and a link to the first run with each expected violation or stall.
 ///
+/// --set fixes a setting in every run, and the others stay random. If it breaks an assumption, the
+/// violations are expected: they are counted, and the exit status is still 0.
+///
 /// With --node, runs the checks of a workload or an exercise on your own code instead. Each check
 /// ends at its first failure, which is shrunk.
 #[derive(clap::Args)]
+#[command(mut_arg("settings", also_for_a_system))]
 pub(crate) struct Options {
     /// The system, such as raft
     #[arg(value_name = "SYSTEM", value_parser = read_system)]
@@ -72,6 +92,12 @@ impl Options {
     }
 }
 
+/// In the other commands, `--set` is only for code.
+fn also_for_a_system(set: clap::Arg) -> clap::Arg {
+    let help = "A setting that every run has, such as servers=5; repeatable";
+    set.requires(Resettable::Reset).help_heading(None).help(help)
+}
+
 fn read_system(name: &str) -> Result<&'static SystemEntry, String> {
     node::refuse_code(name.as_ref())?;
     let entry = catalog::require_system(name)?;
@@ -84,28 +110,38 @@ fn read_system(name: &str) -> Result<&'static SystemEntry, String> {
 /// Fuzzes the seeds and writes the result. Returns the exit status, which is 1 if an invariant was
 /// violated, or if `--bugs` did not find a bug.
 pub(crate) fn fuzz(options: &Options, out: &mut dyn Write) -> Result<u8, Failure> {
+    if !options.bugs {
+        ignored::warn(&["--write"], "it writes the report of --bugs");
+    }
     if let Some(main) = options.node.main_file() {
         return check::check(main, options, out);
     }
+    ignored::warn(&FOR_CODE, "it is for your own code, with --node in place of the system");
     let (entry, bug) = (options.system(), &options.bug);
     let unsupported = || Failure::Input(format!("Fuzzing is not supported for {}", entry.title));
     let fuzzer = entry.fuzz.ok_or_else(unsupported)?;
+    let fixed = FixedSettings::new(options);
     if options.bugs {
-        return bugs::find_all(options, &fuzzer, out).map(u8::from);
+        return bugs::find_all(options, &fuzzer, &fixed, out).map(u8::from);
     }
     let bug = bug.as_deref().map(|name| values::find_bug(entry, name)).transpose();
     let bug = bug.map_err(Failure::Input)?.map(|bug| bug.name);
     let (mut report, mut violations) =
         (Report::new(fuzzer.coverage_goals, fuzzer.stall_causes), Vec::new());
-    let mut excused = ExcusedRuns::default();
+    let (mut excused, mut caveats) = (ExcusedRuns::default(), Caveats::default());
     let seeds = options.seeds().end - options.seeds().start;
     let mut progress = Progress::new(Some(seeds));
     let status_line = |report: &Report, progress: &Progress| {
         let (runs, failed, rate) = (report.runs, report.failed, progress.rate(report.runs));
         format!("{runs} of {seeds} seeds, {failed} failed, {rate} seeds/s")
     };
-    let consume = |outcome: Outcome| {
+    let consume = |outcome: Result<Outcome, String>| {
+        let outcome = match outcome {
+            Ok(outcome) => outcome,
+            Err(reason) => return ControlFlow::Break(Failure::Input(reason)),
+        };
         report.add(&outcome);
+        caveats.add(&outcome, &fixed);
         if options.json {
             excused.add_all(&outcome);
         } else {
@@ -117,20 +153,28 @@ pub(crate) fn fuzz(options: &Options, out: &mut dyn Write) -> Result<u8, Failure
             let link = source::link(&outcome.run);
             violations.push(violation_json(outcome.seed, violation, link.as_deref()));
         } else if let Err(error) = progress.suspend(|| write_violation(&outcome, violation, out)) {
-            return ControlFlow::Break(error);
+            return ControlFlow::Break(error.into());
         }
         ControlFlow::Continue(())
     };
-    if let ControlFlow::Break(error) =
-        options.jobs.for_each(options.seeds(), |seed| (fuzzer.run)(seed, bug), consume)
-    {
-        return Err(error.into());
+    let play = |seed| (fuzzer.run_with)(seed, bug, &fixed.0);
+    if let ControlFlow::Break(failure) = options.jobs.for_each(options.seeds(), play, consume) {
+        return Err(failure);
     }
     progress.print(&status_line(&report, &progress));
     drop(progress);
+    caveats.warn();
     if options.json {
-        output::json(&report_json(entry, &report, &violations, &excused), out)?;
+        let mut json = report_json(entry, &report, &violations, &excused);
+        if !fixed.0.is_empty() {
+            json["settings"] = fixed.json();
+        }
+        output::json(&json, out)?;
     } else {
+        // "0 failed" alone would seem to acquit the user's settings.
+        if !fixed.0.is_empty() {
+            excused.write_violations(&report, out)?;
+        }
         write_report(&report, &fuzzer, out)?;
         excused.write(out)?;
     }

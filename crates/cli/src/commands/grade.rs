@@ -33,7 +33,7 @@ use self::submissions::Submission;
 use self::worker::{Interruption, Job, Outcome};
 use crate::base::{Failure, is_dash};
 use crate::input::node::exercise;
-use crate::input::node::seeds::{Seeds, request};
+use crate::input::node::seeds::{Seeds, request, warn_if_ignored};
 use crate::input::values;
 use crate::limits::batch::Jobs;
 use crate::output;
@@ -140,6 +140,7 @@ pub(crate) fn grade(options: &Options) -> Result<(), Failure> {
     let feedback = Feedback::new(&options.feedback, &found.submissions)?;
     let mut out = output::create(&options.out)?;
     options.seeds().warn_if_fewer(&steps);
+    warn_if_ignored(&steps);
     if !found.ignored.is_empty() {
         note(&format!("Not graded, as they are no submissions: {}", found.ignored.join(", ")));
     }

@@ -7,7 +7,7 @@ use run_format::link;
 
 use crate::base::Failure;
 use crate::input::source::{Content, Input, Source};
-use crate::output;
+use crate::output::{self, ignored};
 use crate::reports::deck::NOTES_WARNING;
 
 /// Whether the link of a deck has its speaker notes.
@@ -24,8 +24,14 @@ pub(crate) fn link(
     notes: Notes,
     out: &mut dyn Write,
 ) -> Result<(), Failure> {
-    let link = match source.open_content()? {
-        Content::Input(Input::Deck(deck)) if has_private_notes(&deck) => {
+    let content = source.open_content()?;
+    let has_notes =
+        matches!(&content, Content::Input(Input::Deck(deck)) if has_private_notes(deck));
+    if !has_notes {
+        ignored::warn(&["--no-notes"], "this link holds no speaker notes");
+    }
+    let link = match content {
+        Content::Input(Input::Deck(deck)) if has_notes => {
             if notes == Notes::Omit {
                 Input::Deck(deck.for_audience()).link()?
             } else {

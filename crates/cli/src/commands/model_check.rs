@@ -15,10 +15,10 @@ use verify::model_check::{
 use view_model::Bug;
 
 use crate::base::Failure;
-use crate::input::{source, values};
+use crate::input::{settings, source, values};
 use crate::limits::memory::MemoryLimit;
 use crate::limits::watchdog::MemoryGuard;
-use crate::output::{self, progress};
+use crate::output::{self, ignored, progress};
 use crate::reports::steps::write_steps;
 
 /// Check the invariants in every reachable state, within bounds
@@ -95,6 +95,16 @@ impl Options {
         let unsupported =
             || invalid(format!("Model checking is not supported for {}", entry.title));
         let checker = entry.model_check.ok_or_else(unsupported)?;
+        let is_set = |key: &str| self.settings.iter().any(|setting| setting.key == key);
+        if self.servers.is_some() && is_set("servers") {
+            ignored::warn_of("--set servers", "--servers chooses the size");
+        }
+        if self.bug.is_some() && is_set(run_format::BUG_KEY) {
+            output::print_warning(
+                "",
+                "--set replaces the bug of --bug, which only gives the bounds",
+            );
+        }
         self.settings
             .extend(self.servers.as_deref().map(|size| values::new_setting("servers", size)));
         self.workload.iter_mut().for_each(|workload| workload.retain(|command| command != "-"));
@@ -112,7 +122,7 @@ impl Options {
         {
             run.config.retain(|setting| setting.key != "servers");
         }
-        for mut setting in self.settings {
+        for mut setting in self.settings.clone() {
             if setting.key == "servers" {
                 setting.key = catalog::size_key(entry);
             }
@@ -134,6 +144,7 @@ impl Options {
         };
         // Reports invalid settings before the check starts.
         (checker.start)(&run, &bounds).map_err(|error| invalid(error.to_string()))?;
+        settings::warn_if_unused(&run, &self.settings);
         // `--set` can inject a bug too, or replace it.
         let bug = injected_bug(&run).and_then(|name| values::find_bug(entry, name).ok());
         Ok(ModelCheck { entry, bug, checker, run, bounds })

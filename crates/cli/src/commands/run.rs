@@ -15,7 +15,7 @@ use crate::input::{node, values};
 use crate::limits::batch::Jobs;
 use crate::limits::memory::MemoryLimit;
 use crate::limits::watchdog::MemoryGuard;
-use crate::output::{self, create};
+use crate::output::{self, create, ignored};
 use crate::reports::code::{Console, source_at};
 use crate::reports::deck::DeckReport;
 use crate::reports::metrics::MetricsFormat;
@@ -141,6 +141,8 @@ fn run_deck(
         let error = "A deck is played as it is written, and has no output files: only --json and --max-memory apply";
         return Err(Failure::Input(error.to_owned()));
     }
+    let reason = "the report of a deck only lists its slides. Choose one with --slide";
+    ignored::warn(&["--invariants", "--console"], reason);
     let deck_report = DeckReport::play(deck)?;
     let of_cards = publish::card::warnings(deck);
     for message in &of_cards {
@@ -188,6 +190,9 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
     drop(guard);
     // The other seeds would exceed the limit too, and so would a replay.
     let seeds = options.seeds.filter(|_| stopped_at.is_none());
+    if stopped_at.is_some() {
+        ignored::warn(&["--seeds"], "the run has reached the memory limit");
+    }
     let replays = !options.json && stopped_at.is_none();
     let final_run = SavedRun { names: saved.names.clone(), ..sim.save(OpensAt::Playhead) };
     let until_us = sim.position().at_us;

@@ -14,10 +14,13 @@ use run_format::{Program, SavedRun, Setting, Trigger, normalize};
 use system_api::Config;
 
 use crate::base::Failure;
-use crate::input::values;
+use crate::input::{settings, values};
+use crate::output::ignored;
 
 /// The section of the help for the options that concern code.
 pub(crate) const HEADING: &str = "Your node";
+
+const WORKLOAD_KEY: &str = "workload";
 
 /// The code, and its workload or exercise.
 #[derive(Clone, Default, clap::Args)]
@@ -49,6 +52,11 @@ impl NodeOptions {
         self.node.as_deref()
     }
 
+    /// The values of `--set`.
+    pub(crate) fn settings(&self) -> &[Setting] {
+        &self.settings
+    }
+
     /// Whether `--exercise` names one that is not built in.
     pub(crate) fn has_own_exercise(&self) -> bool {
         self.exercise.as_deref().is_some_and(exercise::is_own)
@@ -72,7 +80,23 @@ impl NodeOptions {
             None => self.new_run(program)?,
         };
         catalog::open(&run).map_err(Failure::Input)?;
+        self.warn_if_ignored(&run);
         Ok(run)
+    }
+
+    /// Warns of the options that have no effect on this run, which they have made.
+    pub(crate) fn warn_if_ignored(&self, run: &SavedRun) {
+        if self.exercise.is_none() {
+            ignored::warn(&["--step"], "only an --exercise has steps");
+        }
+        settings::warn_if_unused(run, &self.settings);
+        let is_chosen = |name: &str| run.config.contains(&workload_setting(&name.to_lowercase()));
+        if self.workload.is_some_and(|name| !is_chosen(name)) {
+            ignored::warn(&["--workload"], "--set names another workload");
+        }
+        if self.settings.iter().any(|set| set.key == WORKLOAD_KEY && !is_chosen(&set.value)) {
+            ignored::warn_of("--set workload", "--workload or --problem chooses the workload");
+        }
     }
 
     fn new_run(&self, program: Program) -> Result<SavedRun, Failure> {
@@ -156,7 +180,7 @@ pub(crate) fn require_history(run: &SavedRun) -> Result<(), Failure> {
 }
 
 fn workload_setting(name: &str) -> Setting {
-    values::new_setting("workload", name)
+    values::new_setting(WORKLOAD_KEY, name)
 }
 
 /// Names a file, and what it is checked against.

@@ -14,7 +14,7 @@ use view_model::Warning;
 use crate::base::{Failure, is_dash};
 use crate::input::node::{self, NodeOptions};
 use crate::input::reading::{decoded, display_name, invalid, read_bytes, unreadable};
-use crate::output::{self, print_warning};
+use crate::output::{self, ignored, print_warning};
 
 /// The arguments that name a run: a run, a user's code, or a run whose code is replaced.
 #[derive(Clone, clap::Args)]
@@ -258,6 +258,9 @@ fn validate(content: &LinkContent, part: Part<'_>, prefix: &str) -> Result<Input
         Ok(saved)
     };
     let first = validate_run(first, prefix)?;
+    if !matches!(content, LinkContent::Deck(_)) {
+        ignored::warn(&["--slide"], "this is a run, and not a deck");
+    }
     let second = second.transpose().map_err(|error| failure(&error))?;
     let second =
         second.map(|saved| validate_run(saved, &format!("{prefix}Second run: "))).transpose()?;

@@ -219,12 +219,16 @@ impl Settings {
         self.program.as_deref().map(|(program, seed)| (program, *seed))
     }
 
-    /// A message for each setting that the run sets but does not use. A value of `off` is exempt,
-    /// because the feature is indeed off.
+    /// A message for each setting that the run sets but does not use.
     pub fn unused(&self) -> Vec<String> {
-        let rows = self.specs.iter().zip(&self.values).zip(&self.is_set);
-        let set = rows.filter(|((_, value), is_set)| **is_set && *value != "off");
-        set.filter_map(|((spec, _), _)| self.unused_reason(spec)).collect()
+        self.specs.iter().filter_map(|spec| self.why_unused(spec.key)).collect()
+    }
+
+    /// A message if the run sets this setting but does not use it. A value of `off` is exempt,
+    /// because the feature is indeed off.
+    pub fn why_unused(&self, key: &str) -> Option<String> {
+        let spec = self.specs.iter().find(|spec| spec.key == key)?;
+        if self.is_set(key) && self.text(key) != "off" { self.unused_reason(spec) } else { None }
     }
 
     /// The settings that are in effect, and are behind some timer.

@@ -15,7 +15,7 @@
 //! violation replays from the link of its run.
 
 use protocol::{Digest, Micros, NodeId, NodeSet, Span};
-use run_format::SavedRun;
+use run_format::{SavedRun, Setting};
 use sim::{Event, World};
 
 use crate::linearizability::HasHistory;
@@ -37,7 +37,7 @@ mod shrink;
 mod simplify;
 
 pub use count::{Count, Counts, Report};
-pub use driver::run;
+pub use driver::{run, run_with};
 pub use injector::FaultWithRepair;
 pub use liveness::StallCause;
 pub use replay::{Stall, stall_at_end};
@@ -229,11 +229,17 @@ pub const PROGRESS: &str = "Progress";
 /// Linearizability of the client history. Fuzz runs check it when a run is over.
 pub const LINEARIZABILITY: &str = "Linearizability";
 
+/// Executes the run of a seed with fixed settings, or says what is wrong with them.
+pub type RunWith =
+    fn(seed: u64, bug: Option<&str>, settings: &[Setting]) -> Result<Outcome, String>;
+
 /// The fuzzing functions of a system.
 #[derive(Clone, Copy, Debug)]
 pub struct Fuzzer {
     /// Executes the run of a seed, with an injected bug if one is named.
     pub run: fn(seed: u64, bug: Option<&str>) -> Outcome,
+    /// See [`run_with`].
+    pub run_with: RunWith,
     /// Shrinks a run that violates this property.
     pub shrink: fn(run: &SavedRun, invariant: &str) -> (SavedRun, Option<FuzzFailure>),
     /// See [`Fuzzable::shrinks_timing`].
@@ -255,6 +261,7 @@ impl Fuzzer {
     ) -> Self {
         Self {
             run: |seed, bug| run::<N::Runtime>(N::SYSTEM, seed, bug),
+            run_with: |seed, bug, settings| run_with::<N::Runtime>(N::SYSTEM, seed, bug, settings),
             shrink: |run, invariant| shrink::<N::Runtime>(N::SYSTEM, run, invariant),
             shrinks_timing: |invariant| N::Runtime::shrinks_timing(N::SYSTEM, invariant),
             coverage_goals,

@@ -10,6 +10,7 @@ use serde_json::json;
 use verify::fuzz::{FuzzFailure, Fuzzer, Outcome};
 use view_model::Bug;
 
+use super::fixed::{Caveats, FixedSettings};
 use super::{Options, violation_json};
 use crate::base::Failure;
 use crate::input::source;
@@ -41,12 +42,14 @@ const INFALLIBLE: &str = "writing to a String cannot fail";
 pub(crate) fn find_all(
     options: &Options,
     fuzzer: &Fuzzer,
+    fixed: &FixedSettings,
     out: &mut dyn Write,
 ) -> Result<bool, Failure> {
     let mut progress = Progress::new(None);
-    let mut results = Vec::new();
+    let (mut results, mut caveats) = (Vec::new(), Caveats::default());
     for bug in options.system().bugs {
-        let finding = find_violation(options, fuzzer, bug, &mut progress);
+        let outcome = first_violation(options, fuzzer, bug, fixed, &mut caveats, &mut progress)?;
+        let finding = outcome.map(|outcome| shrink(fuzzer, bug, &outcome));
         progress.print(&match &finding {
             Some(it) => format!("{}: seed {}, {}", bug.name, it.seed, it.violation.invariant),
             None => format!("{}: not found", bug.name),
@@ -54,7 +57,8 @@ pub(crate) fn find_all(
         results.push(BugResult { bug, finding });
     }
     drop(progress);
-    let report = report(options, fuzzer, &results);
+    caveats.warn();
+    let report = report(options, fuzzer, fixed, &results);
     match &options.write {
         Some(path) => output::write(path, &report)?,
         None if options.json => {}
@@ -69,27 +73,36 @@ pub(crate) fn find_all(
     Ok(results.iter().any(|result| result.finding.is_none()))
 }
 
-fn find_violation(
+/// The first run that violates one of the bug's invariants. Fails if a fixed setting is invalid.
+fn first_violation(
     options: &Options,
     fuzzer: &Fuzzer,
     bug: &Bug,
+    fixed: &FixedSettings,
+    caveats: &mut Caveats,
     progress: &mut Progress,
-) -> Option<Finding> {
-    let consume = |outcome: Outcome| {
+) -> Result<Option<Outcome>, Failure> {
+    let consume = |result: Result<Outcome, String>| {
+        let Ok(outcome) = &result else { return ControlFlow::Break(result) };
+        caveats.add(outcome, fixed);
         progress.set(outcome.seed, format!("{}: trying seed {}", bug.name, outcome.seed));
         let is_match =
             outcome.failure.as_ref().is_some_and(|it| bug.violates.contains(&it.invariant));
-        if is_match { ControlFlow::Break(outcome) } else { ControlFlow::Continue(()) }
+        if is_match { ControlFlow::Break(result) } else { ControlFlow::Continue(()) }
     };
-    let play = |seed| (fuzzer.run)(seed, Some(bug.name));
-    let outcome = options.jobs.for_each(options.seeds(), play, consume).break_value()?;
+    let play = |seed| (fuzzer.run_with)(seed, Some(bug.name), &fixed.0);
+    let found = options.jobs.for_each(options.seeds(), play, consume).break_value();
+    found.transpose().map_err(Failure::Input)
+}
+
+fn shrink(fuzzer: &Fuzzer, bug: &Bug, outcome: &Outcome) -> Finding {
     let invariant = outcome.failure.as_ref().map_or("", |violation| violation.invariant);
     let (mut run, violation) = (fuzzer.shrink)(&outcome.run, invariant);
     let violation = violation.expect("a shrunk run reproduces its violation");
     run.title = format!("{}: seed {}", bug.label, outcome.seed);
     let interventions = run.interventions.len();
     let link = source::link(&run).expect("a fuzz run fits into a link");
-    Some(Finding { seed: outcome.seed, violation, interventions, link })
+    Finding { seed: outcome.seed, violation, interventions, link }
 }
 
 /// The footnote [`VARIATION_FOOTNOTE`], for all runs or for those that violate certain invariants.
@@ -107,7 +120,12 @@ fn variation_footnote(fuzzer: &Fuzzer, results: &[BugResult]) -> String {
     }
 }
 
-fn report(options: &Options, fuzzer: &Fuzzer, results: &[BugResult]) -> String {
+fn report(
+    options: &Options,
+    fuzzer: &Fuzzer,
+    fixed: &FixedSettings,
+    results: &[BugResult],
+) -> String {
     let (name, title) = (options.system().name, options.system().title);
     let seeds = options.seeds();
     let path = options.write.as_deref().map_or("FILE".into(), |path| path.to_string_lossy());
@@ -122,7 +140,7 @@ fn report(options: &Options, fuzzer: &Fuzzer, results: &[BugResult]) -> String {
          {footnote}\
          The fault profiles target known classes of bugs. Without a bug, the fuzzer finds no unexpected violation \
          (`docs/reference/fuzzing.md`).\n\n\
-         `synod fuzz {name} --bugs --seeds {}..{} --write {path}` writes this file.\n\
+         `synod fuzz {name} --bugs{fixed} --seeds {}..{} --write {path}` writes this file.\n\
          `crates/cli/tests/bugs.rs` replays every row.\n\n\
          | bug | rule | violated invariant | seed | interventions | steps | at |\n\
          | --- | --- | --- | ---: | ---: | ---: | ---: |\n",

@@ -13,13 +13,13 @@ use serde_json::{Value, json};
 use view_model::{SourceLine, Transcript};
 
 use crate::base::{Failure, is_dash};
-use crate::input::node::seeds::{Seeds, request};
+use crate::input::node::seeds::{Seeds, request, warn_if_ignored};
 use crate::input::node::{HEADING, files, title};
 use crate::input::source;
 use crate::limits::batch::Jobs;
 use crate::limits::code_time;
 use crate::output::progress::Progress;
-use crate::output::{self, write_columns};
+use crate::output::{self, ignored, write_columns};
 use crate::reports::code::{Console, source_at, source_json, status_name, write_cause};
 use crate::reports::run_json;
 
@@ -63,6 +63,8 @@ pub(crate) fn check(
     if !step.key.is_empty() {
         seeds.warn_if_fewer(std::slice::from_ref(&step));
     }
+    options.node.warn_if_ignored(&step.run);
+    warn_if_ignored(std::slice::from_ref(&step));
     let request = request(&step, &program, seeds, crashes);
     let report = play(Checker::new(request).map_err(Failure::Input)?, options.jobs);
     let checks: Vec<Checked<'_>> = report.checks.iter().map(Checked::new).collect();
@@ -75,6 +77,9 @@ pub(crate) fn check(
             let StepVerdict::NoVerdict(reason) = verdict else { return Ok(()) };
             writeln!(out, "No verdict. {reason}")
         })?;
+    }
+    if report.first_failure().is_none() {
+        ignored::warn(&["--save", "--console"], "it is for the first failure, and no check failed");
     }
     if let Some((path, (_, failure))) = save.zip(report.first_failure()) {
         output::write(path, &file::write(&failure.run))?;

@@ -7,7 +7,7 @@ use std::io::{self, Write};
 use run_format::SavedRun;
 use run_format::duration::show_us;
 use serde_json::{Value, json};
-use verify::fuzz::{Excuse, Outcome};
+use verify::fuzz::{Excuse, Outcome, Report};
 
 use super::NO_LINK;
 use crate::input::source;
@@ -44,6 +44,29 @@ impl ExcusedRuns {
                 self.0.push(ExcusedRun::new(outcome, excuse));
             }
         }
+    }
+
+    /// Writes in how many runs each invariant was violated as expected, and the first such run. If
+    /// nothing was violated at all, it says how little that shows.
+    pub(super) fn write_violations(&self, report: &Report, out: &mut dyn Write) -> io::Result<()> {
+        if report.expected.is_empty() && report.failed == 0 {
+            return writeln!(
+                out,
+                "No run violated an invariant, but that does not prove your settings safe. Try more \
+                 --seeds, or `synod model-check` with the same settings."
+            );
+        }
+        for ExcusedRun { seed, excuse, link } in &self.0 {
+            let Excuse { invariant, stall: None, reason, at } = excuse else { continue };
+            let (runs, all, at) = (report.expected[invariant], report.runs, show_us(at.0));
+            writeln!(
+                out,
+                "“{invariant}” is violated in {runs} of {all} runs, first in seed {seed} at {at}. \
+                 These do not count as failed, because an assumption does not hold: {reason}"
+            )?;
+            writeln!(out, "  {}", link.as_deref().unwrap_or(NO_LINK))?;
+        }
+        Ok(())
     }
 
     pub(super) fn write(&self, out: &mut dyn Write) -> io::Result<()> {

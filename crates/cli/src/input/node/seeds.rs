@@ -2,10 +2,10 @@
 
 use std::ops::Range;
 
-use exercises::{CheckRequest, Crashes, Options, Step};
+use exercises::{Check, CheckKind, CheckRequest, Crashes, FaultClass, Options, Step};
 use run_format::Program;
 
-use crate::output;
+use crate::output::{self, ignored};
 
 /// The seeds of the random groups and the search.
 #[derive(Clone, Copy)]
@@ -49,6 +49,23 @@ impl Seeds {
             );
             output::print_warning("", &message);
         }
+    }
+}
+
+/// Warns of the options that no check of these steps uses.
+pub(crate) fn warn_if_ignored(steps: &[Step]) {
+    let checks = || steps.iter().flat_map(|step| &step.checks);
+    if checks().all(|check| check.seeds().is_none()) {
+        ignored::warn(&["--seeds", "--extra-seeds-from"], "no check of this exercise is random");
+    }
+    let spares_maelstrom = |check: &Check| match &check.kind {
+        CheckKind::Search { faults, .. } if faults.contains(&FaultClass::Crashes) => true,
+        CheckKind::Search { .. } | CheckKind::Random { .. } | CheckKind::Schedule(_) => {
+            check.is_opt_in
+        }
+    };
+    if !checks().any(spares_maelstrom) {
+        ignored::warn(&["--crashes"], "this exercise decides which of its checks have crashes");
     }
 }
 

@@ -3,13 +3,13 @@
 //! stall (an *excuse*).
 
 use protocol::{Micros, NodeId, NodeSet};
-use run_format::{Intervention, SavedRun};
+use run_format::{Intervention, SavedRun, Setting};
 use sim::delay::Delay;
 use sim::{Event, PacketId, Setup, Step, World};
 
 use super::count::Counts;
 use super::fault_kind::FaultKind;
-use super::fault_profile::{FaultRates, TriggerEvent, draw_run};
+use super::fault_profile::{FaultRates, Start, TriggerEvent, draw_start};
 use super::injector::{FaultInjector, FaultWithRepair, Target, after, choice, heal};
 use super::liveness::{self, LivenessCheck, Requirement};
 use super::{
@@ -24,16 +24,24 @@ use crate::script::Script;
 
 /// A run with this many steps counts as a livelock. A correct run needs about a hundredth of it.
 const STEPS_MAX: u64 = 200_000;
-/// The message delay once everything is repaired.
-const HEALED_DELAY: &str = "uniform 500us 5ms";
+/// The longest message delay once everything is repaired, unless the timeouts need a shorter one.
+const HEALED_DELAY: Micros = Micros(5_000);
 /// The possible rates of each custom fault: its per-mille probability each time a fault is due.
 const CUSTOM_FAULT_PERMILLE: [u64; 4] = [0, 0, 50, 300];
 
 /// Executes the run of a seed, with an injected bug if one is named.
 pub fn run<S: Fuzzable>(system: S::SystemRef, seed: u64, bug: Option<&str>) -> Outcome {
-    let mut rng = Rng::new(seed ^ 0x5_3eed);
-    let (saved, rates) = draw_run::<S>(system, seed, bug, &mut rng);
-    let config = S::read(system, &saved).expect("fuzzed settings are valid");
+    run_with::<S>(system, seed, bug, &[]).expect("fuzzed settings are valid")
+}
+
+/// Like [`run`], with these settings in place of random ones. The error says which one is invalid.
+pub fn run_with<S: Fuzzable>(
+    system: S::SystemRef,
+    seed: u64,
+    bug: Option<&str>,
+    settings: &[Setting],
+) -> Result<Outcome, String> {
+    let Start { saved, config, rates, mut rng } = draw_start::<S>(system, seed, bug, settings)?;
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed };
     let default_delay = saved.network.delay.to_string();
     let params = S::params(&config);
@@ -68,7 +76,7 @@ pub fn run<S: Fuzzable>(system: S::SystemRef, seed: u64, bug: Option<&str>) -> O
     });
     let excuses = violations.chain(stalls).collect();
     let run = SavedRun { until_us: saved.until_us.max(duration.0), ..saved };
-    Outcome { seed, run, steps, duration, digest, excuses, checked_operations, failure, counts }
+    Ok(Outcome { seed, run, steps, duration, digest, excuses, checked_operations, failure, counts })
 }
 
 #[derive(Clone)]
@@ -264,7 +272,9 @@ impl<S: Fuzzable> Driver<S> {
 
     /// Phase 3: repairs everything, and checks that new work completes in time.
     fn recovery_phase(&mut self) -> Option<FuzzFailure> {
-        self.execute_all(&heal(self.run.world(), HEALED_DELAY));
+        let max_us = HEALED_DELAY.min(liveness::max_healthy_delay(&self.params)).0;
+        let delay = Delay::Uniform { min_us: max_us / 10, max_us };
+        self.execute_all(&heal(self.run.world(), &delay.to_string()));
         let with_disks = healthy::with_disks(self.run.world());
         self.drain_slow_operations(with_disks).or_else(|| self.await_progress(Requirement::All))
     }

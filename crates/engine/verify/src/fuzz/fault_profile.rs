@@ -1,5 +1,7 @@
 //! Draws the settings and the fault rates of a run from its seed, before it starts.
 
+use std::cmp::Reverse;
+
 use run_format::{Network, SavedRun, Setting};
 use sim::delay::Delay;
 
@@ -52,8 +54,70 @@ pub(super) enum TriggerEvent {
     Note,
 }
 
-/// Draws the initial run of a seed, and its fault rates.
-pub(super) fn draw_run<S: Fuzzable>(
+/// The number of draws among which the closest to the fixed settings is chosen.
+const DRAWS_COMPARED: u64 = 100;
+/// The number of draws after which the fixed settings are taken to contradict all random ones.
+const DRAWS_MAX: u64 = 1_000;
+
+/// What a fuzz run starts from.
+pub(super) struct Start<S: Fuzzable> {
+    pub(super) saved: SavedRun,
+    pub(super) config: S::Config,
+    pub(super) rates: FaultRates,
+    /// The generator for the rest of the run.
+    pub(super) rng: Rng,
+}
+
+/// Draws the start of a seed's run, in which the `fixed` settings replace random ones. The error
+/// says which of them is invalid.
+pub(super) fn draw_start<S: Fuzzable>(
+    system: S::SystemRef,
+    seed: u64,
+    bug: Option<&str>,
+    fixed: &[Setting],
+) -> Result<Start<S>, String> {
+    let draw = |attempt: u64| {
+        let draw_seed = seed ^ (attempt << 48);
+        let mut rng = Rng::new(draw_seed ^ 0x5_3eed);
+        let (run, rates) = draw_run::<S>(system, draw_seed, bug, &mut rng);
+        (SavedRun { title: format!("Fuzz run, seed {seed}"), seed, ..run }, rates, rng)
+    };
+    let fix = |(mut saved, rates, rng): (SavedRun, FaultRates, Rng)| {
+        for setting in fixed {
+            saved.config.retain(|other| other.key != setting.key);
+            saved.config.push(setting.clone());
+        }
+        Ok(Start { config: S::read(system, &saved)?, saved, rates, rng })
+    };
+    if fixed.is_empty() {
+        return fix(draw(0));
+    }
+
+    // A system draws its settings to suit each other, such as a session timeout for the number of
+    // servers. So the best draw is one that has the fixed values already.
+    let mut closest: Vec<u64> = (0..DRAWS_COMPARED).collect();
+    closest.sort_by_cached_key(|attempt| Reverse(agreement(&draw(*attempt).0.config, fixed)));
+    // A draw may also contradict them, as three servers do a quorum of four.
+    let mut attempts = closest.into_iter().chain(DRAWS_COMPARED..DRAWS_MAX);
+    if let Some(start) = attempts.find_map(|attempt| fix(draw(attempt)).ok()) {
+        return Ok(start);
+    }
+
+    // The defaults take the place of the random settings, so that an error names no random value.
+    let (mut saved, rates, rng) = draw(0);
+    saved.config.retain(|drawn| drawn.key == run_format::BUG_KEY);
+    fix((saved, rates, rng))
+}
+
+/// How many fixed settings were drawn with their value, and how many were drawn at all.
+fn agreement(drawn: &[Setting], fixed: &[Setting]) -> (usize, usize) {
+    let has_value = |setting: &&Setting| drawn.contains(setting);
+    let has_key = |setting: &&Setting| drawn.iter().any(|other| other.key == setting.key);
+    (fixed.iter().filter(has_value).count(), fixed.iter().filter(has_key).count())
+}
+
+/// Draws the settings, the network and the disks of a run, and its fault rates.
+fn draw_run<S: Fuzzable>(
     system: S::SystemRef,
     seed: u64,
     bug: Option<&str>,
@@ -72,7 +136,6 @@ pub(super) fn draw_run<S: Fuzzable>(
         FaultProfile::LeaderChanges => leader_changes(rng),
     };
     let mut run = S::draw_run(system, rng, profile);
-    run.title = format!("Fuzz run, seed {seed}");
 
     let optional_rng = &mut Rng::new(seed ^ 0x00de_5eed);
     let has_optional = optional_rng.permille(550);
@@ -93,7 +156,6 @@ pub(super) fn draw_run<S: Fuzzable>(
     if has_optional {
         S::draw_optional(system, optional_rng, &mut run);
     }
-    run.seed = seed;
     (run, rates)
 }
 
