@@ -28,6 +28,7 @@ mod manual;
 mod metrics;
 mod model_check;
 mod node;
+mod options;
 #[cfg(unix)]
 mod output_files;
 mod parser_fuzz;
@@ -44,4 +45,5 @@ mod trace_checker;
 mod trace_zookeeper;
 mod why;
 mod why_claims;
+mod why_reasons;
 mod why_subjects;
