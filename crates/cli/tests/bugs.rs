@@ -4,12 +4,24 @@
 use playback::{Seek, StopReason};
 use run_format::duration::show_us;
 use run_format::link;
+use system_api::SystemEntry;
 use verify::fuzz::PROGRESS;
+use view_model::Bug;
 
 use crate::common::{open, read_file, synod};
 
 /// Bugs that need more seeds than all others.
 const RARE: [&str; 2] = ["change-without-own-commit", "accept-without-promise"];
+
+/// Only the model checker finds this bug. It needs a copy of one of the first promises of a run to
+/// arrive just after its proposer has restarted and been given another value. No fault profile aims
+/// at that, and adding one would change the runs of recorded seeds.
+const NOT_FOUND: &str = "ballot-reused";
+
+/// The bugs of a system that have a seed and a link.
+fn found_bugs(entry: &SystemEntry) -> impl Iterator<Item = &'static Bug> {
+    entry.bugs.iter().filter(|bug| bug.name != NOT_FOUND)
+}
 
 /// The report of a system, and a hint on how to regenerate it.
 fn report(system: &str) -> (String, String) {
@@ -61,8 +73,8 @@ fn assert_seeds_find_bugs(system: &str) {
     let fuzzer = entry.fuzz.unwrap();
     let (document, hint) = report(entry.name);
     let steps_of = |bug: &&str| row(&document, bug)[5].parse::<u64>().unwrap();
-    let shortest = entry.bugs.iter().map(|bug| bug.name).min_by_key(steps_of);
-    for bug in entry.bugs {
+    let shortest = found_bugs(entry).map(|bug| bug.name).min_by_key(steps_of);
+    for bug in found_bugs(entry) {
         let [_, source, invariant, seed, interventions, steps, at] = row(&document, bug.name)[..]
         else {
             panic!("the row of {} is malformed", bug.name);
@@ -97,7 +109,7 @@ fn assert_seeds_find_bugs(system: &str) {
 fn documented_links_reproduce_violations() {
     for entry in catalog::SYSTEMS.iter().filter(|entry| entry.fuzz.is_some()) {
         let (document, _) = report(entry.name);
-        for bug in entry.bugs {
+        for bug in found_bugs(entry) {
             let text = bug_link(&document, bug.name);
             if row(&document, bug.name)[2] == PROGRESS {
                 assert_stalls_only_with_bug(text, bug.name);

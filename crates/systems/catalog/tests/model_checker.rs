@@ -63,7 +63,9 @@ fn counterexamples_replay() {
         let checker = entry.model_check.unwrap();
         assert!(entry.name == "pbft" || entry.bugs.iter().all(|bug| bug.found_by_model_check));
         let bugs = entry.bugs.iter().filter(|bug| bug.found_by_model_check);
-        for bug in bugs.take(pick(1, usize::MAX)) {
+        // The fuzzer misses `ballot-reused`, so both tiers search for it here.
+        let is_sampled = |nth: usize, name: &str| pick(nth == 0 || name == "ballot-reused", true);
+        for (_, bug) in bugs.enumerate().filter(|(nth, bug)| is_sampled(*nth, bug.name)) {
             let name = (entry.name, bug.name);
             let (run, bounds) = (checker.defaults)(Some(bug.name));
             let (_, found) = finish((checker.start)(&run, &bounds));

@@ -22,4 +22,6 @@ pub enum Bug {
     /// An acceptor that accepts a ballot above its promise does not raise the promise, so a lower
     /// ballot can still overwrite the acceptance (§2.2, P2c).
     AcceptWithoutPromise,
+    /// A proposer keeps its round in memory only, so it uses a ballot again after a restart (§2.5).
+    BallotReused,
 }

@@ -100,7 +100,9 @@ impl Proposer {
         let ballot = config.ballot(self.round, self.id);
         out.note(Note::Prepared { ballot, reason });
         // After a restart, the same ballot could otherwise be sent with a second value.
-        out.persist(Record::Round(self.round));
+        if !config.has_bug(Bug::BallotReused) {
+            out.persist(Record::Round(self.round));
+        }
         out.set_timer(Timer::Ballot, config.ballot_span(self.ballots));
         self.phase = Phase::Preparing { ballot, promises: NodeSet::default(), reported: None };
         Message::Prepare(ballot)

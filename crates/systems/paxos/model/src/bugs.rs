@@ -79,6 +79,15 @@ pub(crate) const BUGS: &[Bug] = &[
         violates: &["Safe proposals", "Agreement"],
         ..DEFAULT
     },
+    Bug {
+        name: "ballot-reused",
+        label: "Reuse a ballot after a restart",
+        behaviour: "A proposer keeps its round in memory only, and uses the same ballot again after a restart.",
+        harm: "Duplicates of old promises count for the new attempt, which can overwrite the chosen value.",
+        source: "Paxos Made Simple §2.5",
+        violates: &["One value per ballot", "Safe proposals", "Agreement"],
+        ..DEFAULT
+    },
 ];
 
 /// The event log entries that each bug affects, by their stored trace codes.
@@ -90,6 +99,7 @@ pub(crate) const AFFECTED_NOTES: &[(&str, &[&str])] = &[
     ("ballots-collide", &["prepared", "promised", "promised-reporting"]),
     ("ballots-mixed", &["found-chosen"]),
     ("accept-without-promise", &["accepted"]),
+    ("ballot-reused", &["prepared", "prepared-again", "prepared-late"]),
 ];
 
 /// The core's variant for a bug.
@@ -102,6 +112,7 @@ pub(crate) fn core_bug(bug: &Bug) -> CoreBug {
         "ballots-collide" => CoreBug::BallotsCollide,
         "accept-without-promise" => CoreBug::AcceptWithoutPromise,
         "ballots-mixed" => CoreBug::BallotsMixed,
+        "ballot-reused" => CoreBug::BallotReused,
         other => unreachable!("unknown bug {other}"),
     }
 }

@@ -39,6 +39,14 @@ const MODEL_CHECKS: &[CheckPreset] = &[
         timeouts: &[("ballot", 1)],
         ..TWO_BALLOTS
     },
+    CheckPreset {
+        bug: "ballot-reused",
+        disks: Disks::Fast,
+        workload: &["c1 propose x to s1", "c2 propose y to s1"],
+        crashes: 1,
+        duplicates: 1,
+        ..TWO_BALLOTS
+    },
 ];
 
 impl ModelChecking for Paxos {

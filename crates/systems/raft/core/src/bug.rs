@@ -50,4 +50,15 @@ pub enum Bug {
     /// A leader replies to a client after appending the request, instead of after applying it
     /// (figure 2).
     ReplyBeforeCommit,
+    /// A voter does not compare the candidate's log with its own (§5.4.1).
+    LogsNotCompared,
+    /// A server votes for every candidate of a term, not only for the first (§5.2).
+    SecondVote,
+    /// A follower accepts `AppendEntries` from an earlier term (figure 2, `AppendEntries` step 1).
+    OldTermAppend,
+    /// A follower ignores the term of the entry before the new ones (figure 2, `AppendEntries` step
+    /// 2). It still rejects entries that would leave a gap, which a log cannot have.
+    PreviousUnchecked,
+    /// The current term is kept only in memory, so a server restarts in term 0 (figure 2).
+    TermNotSaved,
 }

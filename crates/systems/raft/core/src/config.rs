@@ -88,7 +88,9 @@ impl Config {
     /// Whether a candidate's log is less up to date than a voter's: its last term is lower, or
     /// the same in a shorter log (§5.4.1).
     pub fn is_log_behind(&self, candidate_last: Position, voter_last: Position) -> bool {
-        if self.has_bug(Bug::LongerLogOnly) {
+        if self.has_bug(Bug::LogsNotCompared) {
+            false
+        } else if self.has_bug(Bug::LongerLogOnly) {
             candidate_last.index < voter_last.index
         } else {
             candidate_last < voter_last

@@ -190,11 +190,14 @@ impl<O: Payload> Raft<O> {
         } else {
             out.note(Note::GrantedVote { candidate, term: self.term });
             self.needed_for_election = false;
-            if self.voted_for.is_none() {
+            if self.voted_for != Some(candidate) {
                 self.voted_for = Some(candidate);
                 self.save_vote(out);
             }
-            self.reset_election_timer(out);
+            // Only an injected bug lets a leader vote, and a leader has no election timer.
+            if !self.is_leader() {
+                self.reset_election_timer(out);
+            }
         }
         let reply = VoteReply { term: self.term, granted: refusal.is_none() };
         self.send_vote(candidate, Message::VoteReply(reply), out);
@@ -211,7 +214,9 @@ impl<O: Payload> Raft<O> {
             return Some(VoteRefusal::Learner);
         }
         // Any two majorities share a server, so one vote each means one leader in a term (§5.2).
-        if let Some(other) = self.voted_for.filter(|other| *other != candidate) {
+        if let Some(other) = self.voted_for.filter(|other| *other != candidate)
+            && !self.has_bug(Bug::SecondVote)
+        {
             return Some(VoteRefusal::VotedFor(other));
         }
         self.check_log_up_to_date(request)

@@ -124,7 +124,8 @@ impl<O: Payload> Raft<O> {
     ) {
         // A deposed leader must not reach a majority: the new one was elected without these entries,
         // and would overwrite them after they were committed (§5.1).
-        if append.term < self.term || self.is_leader() {
+        let is_stale = append.term < self.term && !self.has_bug(Bug::OldTermAppend);
+        if is_stale || self.is_leader() {
             self.reject_leader(leader, append.previous.index, out);
             return;
         }
@@ -135,7 +136,7 @@ impl<O: Payload> Raft<O> {
         let local = log::position(&self.log, previous.index);
         // A leader writes each index once in its term. So if the previous entry matches, by induction
         // the whole log before it does, and no entry lands on top of a different history (§5.3).
-        if local == Some(previous) {
+        if local == Some(previous) || (local.is_some() && self.has_bug(Bug::PreviousUnchecked)) {
             self.store(leader, append, out);
         } else {
             let local_term = local.map(|position| position.term);

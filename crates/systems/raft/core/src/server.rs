@@ -418,7 +418,8 @@ impl<O: Payload> Raft<O> {
 
     /// Writes the term and the vote. Messages sent later in this step wait for the write.
     pub(crate) fn save_vote(&self, out: &mut impl Effects<Self>) -> WriteId {
-        out.persist(Record::Vote { term: self.term, voted_for: self.voted_for })
+        let term = if self.has_bug(Bug::TermNotSaved) { Term(0) } else { self.term };
+        out.persist(Record::Vote { term, voted_for: self.voted_for })
     }
 
     /// Writes the entries after `kept`. An earlier write that becomes durable later counts only up

@@ -235,6 +235,64 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: true,
     },
+    Bug {
+        name: "logs-not-compared",
+        label: "Vote without comparing logs",
+        behaviour: "A server votes for a candidate even if its own log is more up to date.",
+        harm: "A server that has missed a committed write is elected, and overwrites it.",
+        source: "Raft §5.4.1",
+        violates: &["Leader Completeness", "State Machine Safety", "Committed stays committed"],
+        needs: &[],
+        found_by_model_check: true,
+    },
+    Bug {
+        name: "second-vote",
+        label: "Vote twice in a term",
+        behaviour: "A server ignores votedFor, and votes for every candidate of a term.",
+        harm: "Two candidates both get a majority, so one term has two leaders.",
+        source: "Raft §5.2, Figure 2",
+        violates: &["One vote per term", "Election Safety"],
+        needs: &[],
+        found_by_model_check: true,
+    },
+    Bug {
+        name: "old-term-append",
+        label: "Accept AppendEntries from an old term",
+        behaviour: "A follower accepts AppendEntries whose term is lower than its own.",
+        harm: "A deposed leader overwrites entries that its successor has committed.",
+        source: "Raft §5.1; Figure 2, AppendEntries step 1",
+        violates: &["Committed stays committed", "Durable before committed", "Leader Completeness"],
+        needs: &[],
+        found_by_model_check: true,
+    },
+    Bug {
+        name: "previous-unchecked",
+        label: "No check of the previous entry",
+        behaviour: "A follower appends entries without checking that the entry before them has prevLogTerm.",
+        harm: "It keeps a stale entry in place of the leader's, and applies it.",
+        source: "Raft §5.3; Figure 2, AppendEntries step 2",
+        violates: &["Log Matching", "State Machine Safety", "Durable before committed"],
+        needs: &[],
+        found_by_model_check: false,
+    },
+    Bug {
+        name: "term-not-saved",
+        label: "currentTerm is not persisted",
+        behaviour: "A server keeps currentTerm only in memory, and restarts in term 0.",
+        harm: "After a restart it follows a deposed leader, or votes again in a term.",
+        source: "Raft Figure 2; Raft thesis §3.8",
+        violates: &[
+            "One vote per term",
+            "Election Safety",
+            "Log Matching",
+            "Leader Completeness",
+            "State Machine Safety",
+            "Committed stays committed",
+            "Durable before committed",
+        ],
+        needs: &[],
+        found_by_model_check: true,
+    },
 ];
 
 /// The core's variant for each of [`BUGS`], in the same order; `None` for the bug in the store.
@@ -261,6 +319,11 @@ pub(crate) const CORE_BUGS: &[Option<raft::Bug>] = &[
     Some(raft::Bug::SessionsNotSaved),
     Some(raft::Bug::AckBeforeDisk),
     Some(raft::Bug::ReplyBeforeCommit),
+    Some(raft::Bug::LogsNotCompared),
+    Some(raft::Bug::SecondVote),
+    Some(raft::Bug::OldTermAppend),
+    Some(raft::Bug::PreviousUnchecked),
+    Some(raft::Bug::TermNotSaved),
 ];
 
 /// The event log entries that each bug affects, by their stored trace codes.
@@ -285,6 +348,11 @@ pub(crate) const AFFECTED_NOTES: &[(&str, &[&str])] = &[
     ("sessions-not-saved", &["saved_snapshot"]),
     ("ack-before-disk", &["stored"]),
     ("answer-before-commit", &["accepted", "answered", "heard"]),
+    ("logs-not-compared", &["granted_vote", "would_grant_vote"]),
+    ("second-vote", &["granted_vote"]),
+    ("old-term-append", &["stored"]),
+    ("previous-unchecked", &["stored", "learned_commit"]),
+    ("term-not-saved", &["started", "granted_vote"]),
 ];
 
 #[cfg(test)]

@@ -82,6 +82,10 @@ const MODEL_CHECKS: &[CheckPreset] = &[
     },
     CheckPreset { bug: "ack-before-disk", workload: &[], ..BASELINE },
     CheckPreset { bug: "answer-before-commit", timeouts: &[("election", 2)], ..BASELINE },
+    CheckPreset { bug: "logs-not-compared", ..TWO_ELECTIONS },
+    CheckPreset { bug: "second-vote", ..TWO_ELECTIONS },
+    CheckPreset { bug: "old-term-append", ..TWO_ELECTIONS },
+    CheckPreset { bug: "term-not-saved", crashes: 1, ..TWO_ELECTIONS },
 ];
 
 #[cfg(test)]

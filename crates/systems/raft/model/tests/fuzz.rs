@@ -2,7 +2,7 @@
 
 use protocol::Micros;
 use run_format::{SavedRun, Setting, link};
-use synod_raft_model::{FUZZER, coverage, stall};
+use synod_raft_model::{ENTRY, FUZZER, coverage, stall};
 use system_api::Cluster;
 use verify::Run;
 use verify::fuzz::Report;
@@ -39,6 +39,23 @@ fn paper_rules_survive_the_faults_of_fuzz_runs() {
         changed += u64::from(replayed.world().digest() != outcome.digest);
     }
     assert!(changed > seeds / 2, "the settings have changed only {changed} runs");
+}
+
+/// A fuzz run ends at its first violation, but the playground goes on from there.
+#[test]
+#[ignore = "slow: plays many seeds"]
+fn servers_with_a_bug_run_on_after_a_violation() {
+    let mut violated = 0;
+    for seed in 0..test_tier::pick(4, 300) {
+        let correct = (FUZZER.run)(seed, None).run;
+        for bug in ENTRY.bugs {
+            let mut saved = correct.clone();
+            let key = run_format::BUG_KEY.to_owned();
+            saved.config.push(Setting { key, value: bug.name.to_owned() });
+            violated += replay(&saved).violations().len();
+        }
+    }
+    assert!(0 < violated, "no run went past a violation");
 }
 
 /// The majority that phase 2 heals is no longer a quorum when the liveness check starts.

@@ -100,6 +100,17 @@ fn violation(run: &SavedRun) -> Option<(String, u64)> {
 }
 
 #[test]
+#[ignore = "slow: explores many states"]
+fn presets_find_bugs_without_a_script() {
+    let is_scripted = |name| FAST.iter().chain(SLOW).any(|(bug, ..)| *bug == name);
+    for bug in ENTRY.bugs.iter().filter(|bug| bug.found_by_model_check && !is_scripted(bug.name)) {
+        let (run, bounds) = with_bug(bug.name);
+        let found = model_check(&run, &bounds, 10_000).1.expect(bug.name);
+        assert!(bug.violates.contains(&found.invariant), "{}: {}", bug.name, found.invariant);
+    }
+}
+
+#[test]
 #[ignore = "slow: shrinks runs, or replays their variants"]
 fn counterexamples_are_minimal_and_replay() {
     let slow = SLOW.iter().filter(|_| test_tier::is_long());

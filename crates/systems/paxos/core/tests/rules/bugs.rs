@@ -1,9 +1,9 @@
 //! Each bug lets two values be chosen, by a schedule that is safe without it. In a schedule,
 //! `p1>a1` delivers a message from p1 to a1, and `power-cycle:a2` restarts a2 after a power loss.
 
-use synod_paxos::{Bug, Config};
+use synod_paxos::{Bug, Config, Message};
 
-use crate::net::{Net, separate_roles};
+use crate::net::{Net, ballot, separate_roles};
 
 /// Runs a schedule after c1 proposes x through p1 and c2 proposes y through p2.
 fn values_learned(bug: Option<Bug>, schedule: &str) -> usize {
@@ -63,4 +63,22 @@ fn each_bug_violates_agreement() {
         assert_eq!(values_learned(Some(bug), schedule), 2, "{bug:?}");
         assert_eq!(values_learned(None, schedule), 1, "safe without {bug:?}");
     }
+}
+
+#[test]
+fn reused_ballot_counts_duplicates_of_old_promises() {
+    let learned = [None, Some(Bug::BallotReused)].map(|bug| {
+        let mut net = Net::new(Config { bug, ..separate_roles() });
+        net.propose("c1", "p1", "x");
+        net.deliver_all();
+        net.power_cycle("p1");
+        net.propose("c2", "p1", "y");
+        for acceptor in ["a1", "a2"] {
+            let duplicate = Message::Promise { ballot: ballot(1, "p1"), accepted: None };
+            net.inject(acceptor, "p1", duplicate);
+        }
+        net.deliver_all();
+        net.learned().len()
+    });
+    assert_eq!(learned, [1, 2]);
 }

@@ -1,4 +1,4 @@
-//! Compares shrunk runs with hand-written minimal scripts. Each injected bug has a script in which
+//! Compares shrunk runs with hand-written minimal scripts. Most injected bugs have a script in which
 //! every step is needed. After `synod shrink`, a fuzz run is at most 20% longer.
 //!
 //! Stalls (`stalls.rs`) and leases (`leases.rs`) need time to pass. Their scripts are compared with

@@ -1,10 +1,10 @@
 //! Each injected bug changes a server's behaviour, compared with a correct server.
 
 use protocol::{Effect, NodeId, Span};
-use raft::{Bug, Timer};
+use raft::{Bug, Disk, Timer};
 
 use crate::raft_rules::test_server::{
-    TestServer, append, at, matched, request_vote, sends, vote_granted,
+    TestServer, append, at, matched, request_vote, sends, vote_granted, write_to,
 };
 
 /// A server in a cluster of this size, in term 1 with this log, without and with the bug.
@@ -119,6 +119,64 @@ fn old_append_reply_advances_commit() {
         leader.commit()
     });
     assert_eq!(commit, [0, 2]);
+}
+
+#[test]
+fn voter_without_comparison_elects_shorter_log() {
+    let granted = both(3, &[1, 1], Bug::LogsNotCompared).map(|mut server| {
+        let effects = server.receive(1, request_vote(2, at(0, 0)));
+        sends(&effects)[0].1 == vote_granted(2)
+    });
+    assert_eq!(granted, [false, true]);
+}
+
+#[test]
+fn second_candidate_gets_second_vote() {
+    let votes = both(3, &[], Bug::SecondVote).map(|mut server| {
+        server.receive(1, request_vote(2, at(0, 0)));
+        let effects = server.receive(2, request_vote(2, at(0, 0)));
+        (sends(&effects)[0].1 == vote_granted(2), server.server.voted_for())
+    });
+    assert_eq!(votes, [(false, Some(NodeId(1))), (true, Some(NodeId(2)))]);
+}
+
+#[test]
+fn leader_that_votes_again_sets_no_election_timer() {
+    let [_, mut leader] = both(3, &[], Bug::SecondVote);
+    leader.elect();
+    let effects = leader.receive(1, request_vote(2, at(2, 1)));
+    assert_eq!(sends(&effects)[0].1, vote_granted(2));
+    assert!(!effects.iter().any(|effect| matches!(effect, Effect::SetTimer { .. })));
+}
+
+#[test]
+fn deposed_leader_overwrites_later_entry() {
+    let terms = both(3, &[1], Bug::OldTermAppend).map(|mut server| {
+        server.receive(1, append(2, at(1, 1), &[2], 2));
+        server.receive(2, append(1, at(1, 1), &[1], 1));
+        server.terms()
+    });
+    assert_eq!(terms, [[1, 2], [1, 1]]);
+}
+
+#[test]
+fn unchecked_previous_entry_stays_but_leaves_no_gap() {
+    let terms = both(3, &[1, 1], Bug::PreviousUnchecked).map(|mut server| {
+        server.receive(1, append(3, at(3, 5), &[3], 0));
+        server.receive(1, append(3, at(2, 2), &[3], 0));
+        server.terms()
+    });
+    assert_eq!(terms, [vec![1, 1], vec![1, 1, 3]]);
+}
+
+#[test]
+fn unsaved_term_is_missing_from_disk() {
+    let saved = both(3, &[], Bug::TermNotSaved).map(|mut server| {
+        let mut disk = Disk::default();
+        write_to(&mut disk, server.receive(1, request_vote(2, at(0, 0))));
+        (server.server.term().0, disk.term.0, disk.voted_for)
+    });
+    assert_eq!(saved, [(2, 2, Some(NodeId(1))), (2, 0, Some(NodeId(1)))]);
 }
 
 #[test]
