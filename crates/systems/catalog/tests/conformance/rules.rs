@@ -271,6 +271,6 @@ fn injected_bug_replaces_line() {
         explain(&scenario("old-term-entry-broken"), SECOND, "Leader Completeness violated");
     assert_in_order(
         &text,
-        &[">     whatever its term", "injected bug", "of term 2", "; currentTerm = 4"],
+        &["injected bug", "is from an earlier term: wait", "of term 2; currentTerm = 4"],
     );
 }

@@ -54,7 +54,7 @@ pub(crate) const SPEC: Spec = Spec {
         bug_notes: bugs::AFFECTED_NOTES,
     },
     key_notes: KeyNotes(&[include_str!("key_notes.txt"), raft_view::KEY_NOTES]),
-    rules: Rules(&[include_str!("rules.txt"), raft_view::RULES]),
+    rules: Rules(&[raft_view::RULES, include_str!("rules.txt")]),
 };
 
 impl Protocol for RaftKv {

@@ -36,7 +36,12 @@ pub fn rule_values<T: HasRaft>(
         Voter { node, term, voted_for, last }
     };
     let all: Vec<Voter> = T::servers(before.config()).iter().map(voter).collect();
-    values(before, at, &voter(node), &all, note)
+    let mut values = values(before, at, &voter(node), &all, note);
+    if let Some(configuration) = server::<T>(before, node).map(raft::Raft::configuration) {
+        let is_learner = configuration.learners().contains(node);
+        values.extend(data! { is_joint: configuration.is_joint(), is_learner: is_learner });
+    }
+    values
 }
 
 fn values(before: &World<Cluster>, at: Micros, own: &Voter, all: &[Voter], note: &Note) -> Data {
