@@ -36,7 +36,8 @@ pub const SCENARIOS: &[Scenario] = system_api::scenarios![
         "stubborn-proposer" at 110_000,
         "oldest-report" at 139_000,
         "mixed-ballots" at 139_000,
-        "overwritten-acceptance" at 125_000;
+        "overwritten-acceptance" at 125_000,
+        "reused-ballot" at 119_000;
     "Flexible quorums":
         "flexible-quorums" at 57_000,
         "disjoint-quorums" at 57_000;
