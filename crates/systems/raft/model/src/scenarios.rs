@@ -38,19 +38,36 @@ pub const SCENARIOS: &[Scenario] = system_api::scenarios![
         "lost-answer" at 330_000,
         "lost-answer-broken" at 725_000,
         "read-index" at 500_000,
-        "stale-lease" at 4_090_000;
+        "read-too-early" at 205_000,
+        "stale-lease" at 4_090_000,
+        "lease-too-long" at 3_545_000;
     "Why each safety rule is needed":
-        "old-term-entry" at 256_000,
-        "old-term-entry-broken" at 420_000,
+        "forgotten-term" at 247_000,
         "double-vote" at 103_000,
         "acknowledged-not-on-disk" at 300_000,
-        "returned-server" at 95_000;
+        "returned-server" at 95_000,
+        "deposed-leader" at 246_000,
+        "stale-entry-kept" at 345_000,
+        "late-heartbeat" at 121_000,
+        "wrong-entry-committed" at 148_000,
+        "two-votes" at 165_000,
+        "vote-forgotten" at 140_000,
+        "outdated-winner" at 176_000,
+        "longest-log-wins" at 206_000,
+        "half-is-no-majority" at 190_000,
+        "vote-counted-twice" at 158_000,
+        "reply-from-an-old-term" at 150_000,
+        "old-term-entry" at 256_000,
+        "old-term-entry-broken" at 420_000;
     "Availability under faults":
         "first-minute" at 599_000,
+        "same-timeout" at 249_000,
         "healed-server" at 1_155_000,
         "healed-server-pre-vote" at 1_150_000,
+        "pre-vote-is-no-vote" at 24_000,
         "one-way-cut" at 500_000,
         "one-way-cut-check-quorum" at 800_000,
+        "leader-will-not-go" at 206_000,
         "bridge" at 603_000,
         "nine-three-three-three" at 900_000,
         "nine-five-two-two" at 560_000,
@@ -58,11 +75,15 @@ pub const SCENARIOS: &[Scenario] = system_api::scenarios![
         "stalled-leader" at 900_000;
     "Membership, snapshots and leadership transfer":
         "members-one-by-one" at 165_000,
+        "learner-must-vote" at 217_000,
         "change-too-early" at 230_000,
         "joint-consensus" at 410_000,
+        "one-majority-of-all" at 205_000,
         "removed-server" at 400_000,
         "removed-server-ignored" at 400_000,
         "snapshot-to-a-laggard" at 581_000,
+        "snapshot-drops-entries" at 147_000,
+        "snapshot-without-sessions" at 227_000,
         "transfer" at 216_000;
 ];
 
