@@ -4,6 +4,7 @@
 
 mod alerts;
 mod assumptions;
+mod bug_examples;
 mod captions;
 mod causes;
 mod claimed_causes;
