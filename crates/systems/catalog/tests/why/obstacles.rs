@@ -32,7 +32,7 @@ fn summary_tells_split_vote() {
     sim.seek(Seek::To(1_000 * MS));
     assert_eq!(
         sim.0.summary().narration().detail,
-        "s1 split the votes of term 1 with s2, so nobody had a majority."
+        "s1 split the votes of term 1 with s2, so that election had no winner."
     );
 }
 
