@@ -7,6 +7,7 @@ mod reads;
 use std::rc::Rc;
 
 use kv_server::ReadMode;
+use protocol::{NodeId, NodeSet};
 use raft_view::{Changes, LEADERSHIP, LOG, OUTPUT, touched_server};
 use sim::{Event, World};
 use system_api::{BOUNDED_DRIFT, Cluster, Events, Invariant, invariant};
@@ -84,8 +85,9 @@ pub(crate) struct RaftObservations {
     /// Whether the network has duplicated a message.
     has_duplicates: bool,
     pub(crate) acked_writes: Rc<AckedWrites>,
-    /// The indexes of the latest entries that the servers skip.
-    pub(crate) skipped: Rc<Vec<u64>>,
+    /// The indexes of the latest skipped entries, each with the servers that have skipped it. With
+    /// an injected bug, the others may have applied it.
+    skipped: Rc<Vec<(u64, NodeSet)>>,
 }
 
 impl RaftObservations {
@@ -103,16 +105,25 @@ impl RaftObservations {
         changed
     }
 
+    /// Whether this server has skipped the entry at this index.
+    pub(crate) fn has_skipped(&self, server: NodeId, index: u64) -> bool {
+        self.skipped.iter().any(|(at, servers)| *at == index && servers.contains(server))
+    }
+
     fn record_skips(&mut self, events: &Events) {
-        for (_, note) in system_api::notes(events) {
-            if let kv_server::Note::Server(kv_server::ServerNote::Filtered { index, .. }) = note
-                && !self.skipped.contains(&index.0)
-            {
-                let skipped = Rc::make_mut(&mut self.skipped);
+        for (server, note) in system_api::notes(events) {
+            let kv_server::Note::Server(kv_server::ServerNote::Filtered { index, .. }) = note
+            else {
+                continue;
+            };
+            let skipped = Rc::make_mut(&mut self.skipped);
+            if let Some((_, servers)) = skipped.iter_mut().find(|(at, _)| *at == index.0) {
+                servers.insert(server);
+            } else {
                 if skipped.len() == SKIPS_MAX {
                     skipped.remove(0);
                 }
-                skipped.push(index.0);
+                skipped.push((index.0, NodeSet::from_iter([server])));
             }
         }
     }

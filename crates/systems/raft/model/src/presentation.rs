@@ -106,9 +106,12 @@ impl Presentation for RaftKv {
     fn panels(&self, world: &World<Cluster>, observed: &Observed, window: Window) -> Vec<Panel> {
         let observations = observed.custom.get::<RaftObservations>();
         let mut logs = raft_view::log_panel::<Self>(world, window);
-        for cell in logs.rows.iter_mut().flat_map(|row| &mut row.cells) {
-            cell.is_skipped = cell.committed
-                && observations.is_some_and(|seen| seen.skipped.contains(&cell.index));
+        for row in &mut logs.rows {
+            let server = NodeId(row.actor);
+            for cell in &mut row.cells {
+                cell.is_skipped = cell.committed
+                    && observations.is_some_and(|seen| seen.has_skipped(server, cell.index));
+            }
         }
         let mut panels = vec![
             Panel::Log(logs),

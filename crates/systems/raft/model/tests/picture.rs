@@ -112,3 +112,12 @@ fn step_at_a_cut_link_is_no_delivery() {
         "{headline}"
     );
 }
+
+#[test]
+fn entry_is_struck_out_only_where_it_was_skipped() {
+    let scene = scene_at(&mut open(&scenario("snapshot-without-sessions")), 240);
+    let Panel::Log(logs) = &scene.panels[0] else { panic!("the logs are the first panel") };
+    let last_cells = logs.rows.iter().map(|row| row.cells.last().unwrap());
+    let marks: Vec<_> = last_cells.map(|cell| (cell.committed, cell.is_skipped)).collect();
+    assert_eq!(marks, [(true, false), (true, true), (true, false)]);
+}
