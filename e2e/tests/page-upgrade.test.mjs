@@ -20,6 +20,7 @@ const RELEASE_C3476A0C = fixture("c3476a0c");
 const RELEASE_594F76A2 = fixture("594f76a2");
 const RELEASE_4B165C9D = fixture("4b165c9d");
 const RELEASE_20E97747 = fixture("20e97747");
+const RELEASE_7D0A0F5B = fixture("7d0a0f5b");
 const CODE = ".code-editor textarea";
 
 let synod;
@@ -284,6 +285,13 @@ test("the link in an embed of 4b165c9d lets the arrows move between stops", asyn
   assert.equal(await api(page).digest(), arrows.digest);
   await page.keyboard.press("ArrowLeft");
   await eventually.equal(() => api(page).digest(), arrows.digestAfterArrowLeft);
+  await page.done();
+});
+
+test("the logs that were being typed in 7d0a0f5b are still in the dialog", async () => {
+  const page = await openReleased(RELEASE_7D0A0F5B.givenDraft, { isSimple: true });
+  await page.click("#do-given");
+  assert.equal(await page.inputValue("#given-text"), "S1: 1 1 2\nS2: 1 1\nS3: 1");
   await page.done();
 });
 

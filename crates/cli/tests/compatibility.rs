@@ -3,7 +3,7 @@
 //!
 //! Each file in `compatibility` was written by the `synod` of the release that it is named after:
 //! `d5d5ce1`, `c6335ca`, `c90ad958` and `6c36164c` came before 1.0, which is `c3476a0c`. 1.1 is
-//! `594f76a2`, 1.2 is `4b165c9d`, 1.3 is `8b373b7d`, and 1.4 is `20e97747`.
+//! `594f76a2`, 1.2 is `4b165c9d`, 1.3 is `8b373b7d`, 1.4 is `20e97747`, and 1.5 is `7d0a0f5b`.
 //!
 //! A line has a scenario's `name`, its `file` (`synod scenarios NAME`), its `link` (`synod link`),
 //! and the exit `status` and `digests` of `synod run`. A comparison has two digests, and a deck has
@@ -50,7 +50,7 @@ const SHARED_20E97747: &str = include_str!("compatibility/20e97747-shared.jsonl"
 const DECKS_20E97747: &str = include_str!("compatibility/20e97747-decks.jsonl");
 
 /// The fixtures whose digests a correction may name.
-const RELEASED_RUNS: [&str; 28] = [
+const RELEASED_RUNS: [&str; 31] = [
     SCENARIOS_C6335CA,
     SCENARIOS_C90AD958,
     SCENARIOS_6C36164C,
@@ -79,6 +79,9 @@ const RELEASED_RUNS: [&str; 28] = [
     DECKS_20E97747,
     pause_points::PAUSE_POINTS_20E97747,
     pause_points::SLIDE_NUMBERS_20E97747,
+    pause_points::PAUSE_POINTS_7D0A0F5B,
+    playgrounds::EXPERIMENTS_7D0A0F5B,
+    given_states::GIVEN_STATES_7D0A0F5B,
 ];
 
 fn fixtures(file: &str) -> impl Iterator<Item = Value> {
@@ -336,7 +339,10 @@ fn fixtures_are_unmodified() {
             (5, 0x0da5_4e7b),
             (1, 0xa784_881c),
             (24, 0x2e13_ff69),
-            (16, 0x3408_e426)
+            (16, 0x3408_e426),
+            (27, 0x6d8d_6e33),
+            (8, 0x2bc9_07cb),
+            (54, 0xe578_3617)
         ]
     );
 }

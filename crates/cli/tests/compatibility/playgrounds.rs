@@ -16,6 +16,8 @@ use crate::common::open;
 
 pub(super) const PLAYGROUNDS_4B165C9D: &str = include_str!("4b165c9d-playgrounds.jsonl");
 pub(super) const PLAYGROUNDS_8B373B7D: &str = include_str!("8b373b7d-playgrounds.jsonl");
+/// For each `system`, the `ids` that `&try=` took.
+pub(super) const EXPERIMENTS_7D0A0F5B: &str = include_str!("7d0a0f5b-experiments.jsonl");
 
 pub(super) fn all() -> impl Iterator<Item = Value> {
     [PLAYGROUNDS_4B165C9D, PLAYGROUNDS_8B373B7D].into_iter().flat_map(fixtures)
@@ -51,6 +53,20 @@ fn playgrounds_go_on_as_they_did() {
         seek_time(&mut sim, at_us);
         [json!(current_digest(&digest)), json!(sim.position().digest)]
     });
+}
+
+#[test]
+fn experiments_keep_their_ids() {
+    for fixture in fixtures(EXPERIMENTS_7D0A0F5B) {
+        let system = text(&fixture, "system");
+        for id in fixture["ids"].as_array().unwrap().iter().filter_map(Value::as_str) {
+            let link = Link::parse(&format!("#play={system}&try={id}"));
+            let LinkContent::Playground(name, Some(linked)) = link.content else { panic!("{id}") };
+            let playground = catalog::find(&name).unwrap().system.playground().unwrap();
+            let mut experiments = playground.experiments.iter();
+            assert!(experiments.any(|experiment| experiment.id == linked), "{system}: {id}");
+        }
+    }
 }
 
 /// Such a link opens the playground as it is today.
