@@ -113,6 +113,6 @@ pub use story::spotlight;
 pub use story::what_if::Consequences;
 pub use timeline::Timeline;
 pub use timeline::headlines::Headline;
-pub use views::{Fate, Inspector, Reply, RunMetrics, RunSetup, replies};
+pub use views::{AppliedRule, Fate, Inspector, Reply, RunMetrics, RunSetup, replies};
 pub use write::scenario::captioned_scenario;
 pub use write::{history, trace};

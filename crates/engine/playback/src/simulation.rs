@@ -29,6 +29,7 @@ use crate::story::what_if::Consequences;
 use crate::timeline::Timeline;
 use crate::timeline::headlines::Headline;
 use crate::views::operations::OperationLog;
+use crate::views::pseudocode::{self, AppliedRule};
 use crate::views::step_records::StepRecords;
 use crate::views::tables::Tables;
 use crate::views::{Inspector, RunMetrics, RunSetup, event_log, frame, waiting};
@@ -622,6 +623,34 @@ impl Simulation {
             lines = read(&self.timeline);
         }
         EventLog { lines }
+    }
+
+    /// The rules of the protocol with this run's settings and bug.
+    pub fn rules(&self) -> Vec<view_model::Pseudocode> {
+        system_api::rules_in_force(self.timeline.playhead().world().config())
+    }
+
+    /// The rule that a past step has applied.
+    pub fn rule_of_step(&self, step: u64) -> Option<AppliedRule> {
+        pseudocode::of_step(&self.timeline, step)
+    }
+
+    /// The rule behind the caption at the playhead.
+    pub fn rule_behind_caption(&mut self) -> Option<AppliedRule> {
+        self.rule_of_recent_step(|this| this.captions().step_behind_caption())
+    }
+
+    /// The rule that a node has applied last, apart from its heartbeats.
+    pub fn last_rule_of(&mut self, node: ActorId) -> Option<AppliedRule> {
+        self.rule_of_recent_step(|this| pseudocode::last_step_of(&this.timeline, NodeId(node)))
+    }
+
+    fn rule_of_recent_step(&mut self, find: impl Fn(&Self) -> Option<u64>) -> Option<AppliedRule> {
+        // After a seek, the log begins at the checkpoint that was restored.
+        if find(self).is_none() && 0 < self.timeline.playhead().log.start() {
+            self.timeline.extend_log_backwards();
+        }
+        self.rule_of_step(find(self)?)
     }
 
     /// The records of those steps in the range that have been played. The playhead does not move.

@@ -39,6 +39,13 @@ pub struct CodeLine {
     pub changed_by: Vec<&'static str>,
 }
 
+impl Pseudocode {
+    /// Whether the injected bug changes one of its lines.
+    pub fn has_bug(&self) -> bool {
+        self.lines.iter().any(|line| line.bug.is_some())
+    }
+}
+
 impl CodeLine {
     /// The deepest indentation.
     pub const DEPTH_MAX: usize = 3;

@@ -63,6 +63,12 @@ impl<'a> ScriptProgress<'a> {
         lists.filter(move |_| applies).flatten()
     }
 
+    /// Whether a bug is injected that the lesson has not named yet.
+    pub fn hides_bug(self) -> bool {
+        self.run.world().config().settings.bug().is_some()
+            && self.hidden_details().any(|detail| *detail == Detail::Bug)
+    }
+
     /// The action whose pause point is at the playhead.
     pub(crate) fn pause_point_here(self) -> Option<usize> {
         let here = Moment { step: self.run.world().steps(), at: self.at };

@@ -21,6 +21,8 @@ use crate::wording::actions::Sentences;
 
 /// After the last pause point, a caption of the script is shown this long, unless a key event happens.
 const CAPTION_US: u64 = 400_000;
+/// How many events are searched for the one that a caption tells.
+const EVENTS_MAX: usize = 400;
 
 /// The part of a narration that tells what has happened. Unlike the state beside it, it stays true
 /// while the run goes on.
@@ -180,6 +182,34 @@ impl<'a> Captions<'a> {
         Narration::new(headline, "")
     }
 
+    /// The step that the caption is about. For an author's caption, that is what has happened at this
+    /// very instant, or else the last key event or the last note since the previous stop.
+    pub(crate) fn step_behind_caption(&self) -> Option<u64> {
+        let world = self.playhead.world();
+        if let Some(headlines) = self.headlines
+            && self.script.pause_point_here().is_none()
+        {
+            return headlines.at(world.steps()).map(|headline| headline.step);
+        }
+        let first = self.script.previous_pause_point().map_or(0, |previous| previous.step) + 1;
+        let past = self.playhead.log.newest_first().skip_while(|logged| world.steps() < logged.step);
+        let mut last_routine = None;
+        for logged in past.take_while(|logged| first <= logged.step).take(EVENTS_MAX) {
+            let is_now = logged.at == self.playhead.at;
+            match logged.kind {
+                EventKind::Note(node, note) => match note_text(world, node, note).weight {
+                    Weight::KeyEvent => return Some(logged.step),
+                    Weight::Routine if is_now => return Some(logged.step),
+                    Weight::Routine => last_routine = last_routine.or(Some(logged.step)),
+                    Weight::Silent => {}
+                },
+                EventKind::Action(_) if is_now => return Some(logged.step),
+                _ => {}
+            }
+        }
+        last_routine
+    }
+
     /// The time of the next stop in microseconds, and its caption unless a compared run has it.
     pub fn upcoming_stop(&self) -> Option<(u64, Option<Narration>)> {
         let stop = self.stops.upcoming(self.playhead.moment())?;
@@ -236,7 +266,7 @@ impl<'a> Captions<'a> {
             config.system.spec().sentences.can_be_key_event(config.system.note(config, note).code)
         };
         let recent = self.playhead.log.newest_first().filter(|it| it.at <= self.playhead.at);
-        recent.take(400).find_map(|logged| match &logged.kind {
+        recent.take(EVENTS_MAX).find_map(|logged| match &logged.kind {
             EventKind::Note(node, note)
                 if self.muted.contains(*node) || !can_be_key_event(*note) =>
             {
