@@ -4,8 +4,9 @@ mod chaos;
 pub mod given;
 
 use playback::OpensAt;
-use run_format::{Action, SavedRun, Trigger};
-use system_api::Playground;
+use run_format::{Action, BUG_KEY, SavedRun, Setting, Trigger};
+use system_api::{Playground, SystemEntry};
+use view_model::Bug;
 
 pub use self::chaos::Chaos;
 use crate::{LISTINGS, Listing, decks, normalize_name, settings};
@@ -45,7 +46,44 @@ pub fn start_for(name: &str, experiment: &system_api::Experiment) -> Result<Save
     restart(run)
 }
 
-/// The same with the names, the sizes, the deployment and the switches of an earlier run of its system.
+/// The same with a bug, the settings that it needs, and the deployment of its example.
+pub fn start_with_bug(entry: &SystemEntry, bug: &Bug) -> Result<SavedRun, String> {
+    let mut run = with_defaults(entry.name)?;
+    for (key, value) in bug.needs {
+        change_setting(&mut run, key, value)?;
+    }
+    // The values that a bug needs suit the fuzzer's cluster, and those of its example a reader.
+    let deployment = playground_of(&run)?.deployment;
+    if let Some(example) = crate::bug_example(entry, bug) {
+        for Setting { key, value } in &decks::Runs::of_scenario(example).first.config {
+            if deployment == Some(key.as_str()) || is_needed(bug, key) {
+                change_setting(&mut run, key, value)?;
+            }
+        }
+    }
+    change_setting(&mut run, BUG_KEY, bug.name)?;
+    restart(run)
+}
+
+/// Gives a run the bug of an earlier one, with that run's values of the settings that the bug
+/// needs. The error is a message for the user.
+pub fn copy_bug(earlier: &SavedRun, run: &mut SavedRun) -> Result<(), String> {
+    let simulation = crate::open(earlier)?;
+    let Some(bug) = simulation.setup().config().settings.bug() else { return Ok(()) };
+    for Setting { key, value } in &earlier.config {
+        if key == BUG_KEY || is_needed(bug, key) {
+            change_setting(run, key, value)?;
+        }
+    }
+    Ok(())
+}
+
+fn is_needed(bug: &Bug, key: &str) -> bool {
+    bug.needs.iter().any(|(needed, _)| *needed == key)
+}
+
+/// The run with which a playground opens, but with the names, the sizes, the deployment and the
+/// switches of an earlier run of its system.
 pub fn start_like(earlier: &SavedRun) -> Result<SavedRun, String> {
     let mut run = with_defaults(&earlier.system)?;
     let playground = playground_of(&run)?;

@@ -3,7 +3,7 @@
 use run_format::normalize::setting_value;
 use run_format::{SavedRun, Setting};
 use system_api::SystemEntry;
-use view_model::SettingForm;
+use view_model::{Bug, SettingForm};
 
 /// The keys of the cluster size.
 const SIZE: &[&str] = &["servers", "replicas"];
@@ -60,6 +60,15 @@ pub fn change_setting(run: &mut SavedRun, key: &str, value: &str) -> Result<(), 
         },
     }
     Ok(())
+}
+
+/// Removes this bug from a run. The settings that it needs stay, unless they are the bug itself.
+pub fn remove_bug(run: &mut SavedRun, bug: &Bug) {
+    // Too few replicas tolerate no Byzantine fault, whatever their quorums are.
+    let is_too_few = bug.needs.iter().any(|(key, _)| *key == "replicas");
+    run.config.retain(|setting| {
+        setting.key != run_format::BUG_KEY && !(is_too_few && setting.key == "replicas")
+    });
 }
 
 /// Sets or replaces a setting of a run.

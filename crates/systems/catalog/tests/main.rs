@@ -49,3 +49,4 @@ mod tasks;
 mod tree;
 mod what_if;
 mod why;
+mod with_rule;

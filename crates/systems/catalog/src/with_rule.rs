@@ -1,0 +1,198 @@
+//! Turns the example of a bug into the same faults on the correct protocol.
+//!
+//! The result is an ordinary run, so links, files and talks need to know nothing about it. It has
+//! two stops: where the rule acts, and how the run ends.
+
+mod decision;
+
+use playback::{AppliedRule, OpensAt, Simulation};
+use run_format::check::TEXT_MAX;
+use run_format::{Action, Detail, Presentation, SavedRun, Trigger};
+use scene::Window;
+use system_api::SystemEntry;
+use view_model::{ActionStatus, Bug, Frame, InvariantState, ScriptAction};
+
+use crate::decks::{Runs, seek_time};
+use crate::settings::remove_bug;
+
+const OPENING: &str = "The same faults, now with the rule.";
+
+/// The faults and requests of a run with a bug, on the correct protocol. The error is a message for
+/// the user.
+pub fn with_rule(example: &SavedRun) -> Result<SavedRun, String> {
+    let mut broken = played(example)?;
+    let broken_end = broken.frame(Window::default());
+    let bug = broken_end.bug.ok_or("This run has no injected bug")?;
+    // Opening a run gives each command an action of its own, as the statuses have it.
+    let script = broken.save(OpensAt::Start).script;
+    let hide = last_hide(example);
+    let mut run = SavedRun {
+        title: title(bug),
+        about: String::new(),
+        questions: Vec::new(),
+        source: bug.source.to_owned(),
+        expect: None,
+        until_us: example.length_us(),
+        script: script.iter().map(|action| without_words(action, hide.as_deref())).collect(),
+        presentation: Presentation { focus: None, hide },
+        ..example.clone()
+    };
+    remove_bug(&mut run, bug);
+    let mut correct = make_playable(&mut run, &broken_end.script)?;
+    drop_idle_actions(&mut run.script);
+
+    let decision = decision::find(&mut correct, &mut broken, bug)
+        .ok_or("The rule makes no difference in this run")?;
+    let stop_us = Trigger::after_instant_us(decision.at_us);
+    let opening_us = first_caption_us(&broken_end.script).min(decision.at_us.saturating_sub(1));
+    let end_us = Trigger::after_instant_us(run.until_us.max(stop_us));
+    run.until_us = end_us + 1;
+    // A condition waits for all actions above it, so the captions go last.
+    run.script.extend([
+        Action::new(Trigger::At(opening_us), "", OPENING),
+        stop(stop_us, &decision.caption),
+        stop(end_us, &ending(&correct)),
+    ]);
+    Ok(run)
+}
+
+/// The rule to show at the first stop of a run that [`with_rule`] has made, with the line lit that
+/// the bug changes. None anywhere else.
+pub fn acting_rule(
+    entry: &SystemEntry,
+    run: &SavedRun,
+    simulation: &Simulation,
+) -> Option<AppliedRule> {
+    let bug = removed_bug(entry, run)?;
+    let stops = simulation.stops();
+    if stops.here.is_none() || stops.reached != 1 {
+        return None;
+    }
+    let example = Runs::of_scenario(crate::bug_example(entry, bug)?).first;
+    let decision = decision::find(&mut played(run).ok()?, &mut played(&example).ok()?, bug)?;
+    // With another seed or setting, the rule may act at another time.
+    let is_here = Trigger::is_same_instant(decision.at_us, simulation.position().at_us);
+    decision.rule.filter(|_| is_here)
+}
+
+/// The bug whose example [`with_rule`] has turned into this run, if it has.
+pub fn removed_bug(entry: &SystemEntry, run: &SavedRun) -> Option<&'static Bug> {
+    entry.bugs.iter().find(|bug| title(bug) == run.title)
+}
+
+fn title(bug: &Bug) -> String {
+    format!("Without the bug “{}”", bug.label)
+}
+
+fn played(run: &SavedRun) -> Result<Simulation, String> {
+    let mut simulation = crate::open(run)?;
+    seek_time(&mut simulation, run.length_us());
+    Ok(simulation)
+}
+
+/// What the example hides in the end, once it has shown all that matters.
+fn last_hide(example: &SavedRun) -> Option<Vec<Detail>> {
+    // What a question hides is its answer.
+    let actions = example.script.iter().filter(|action| action.question.is_empty());
+    let mut presentations = actions.map(|action| &action.presentation).rev();
+    let last = presentations.find_map(|presentation| presentation.hide.clone());
+    let mut hide = last.or_else(|| example.presentation.hide.clone())?;
+    hide.retain(|detail| *detail != Detail::Bug);
+    Some(hide)
+}
+
+/// The action without its caption, its question and its stop.
+fn without_words(action: &Action, hide: Option<&[Detail]>) -> Action {
+    if action.command().is_empty() {
+        idle(action.trigger.clone(), hide)
+    } else {
+        Action::new(action.trigger.clone(), action.command(), "")
+    }
+}
+
+/// An action that only takes its turn. It has to do something, so it hides what is hidden anyway.
+fn idle(trigger: Trigger, hide: Option<&[Detail]>) -> Action {
+    let hide = Some(hide.unwrap_or_default().to_vec());
+    Action { presentation: Presentation { focus: None, hide }, ..Action::new(trigger, "", "") }
+}
+
+/// Changes the script until all of its actions happen, and returns the run at its end. An action
+/// whose condition needs the bug gets the time that it had in the example. A command that is
+/// impossible without the bug is left out, and the description says so.
+fn make_playable(run: &mut SavedRun, in_example: &[ScriptAction]) -> Result<Simulation, String> {
+    let mut left_out = Vec::new();
+    loop {
+        let simulation = played(run)?;
+        let statuses = simulation.frame(Window::default()).script;
+        let Some(index) = statuses.iter().position(|status| done_us(status).is_none()) else {
+            if !left_out.is_empty() {
+                let commands = left_out.join(", ");
+                run.about = shortened(&format!("With the rule, this cannot happen: {commands}."));
+            }
+            return Ok(simulation);
+        };
+        let action = &mut run.script[index];
+        let after_us = done_us(&in_example[index]).map(Trigger::after_instant_us);
+        let example_us = after_us.unwrap_or(u64::MAX).min(run.until_us);
+        let is_due = statuses[index].state != ActionStatus::Pending;
+        if is_due && !action.command().is_empty() {
+            left_out.push(action.statement.clone());
+            *action = idle(action.trigger.clone(), run.presentation.hide.as_deref());
+        } else if action.trigger != Trigger::At(example_us) {
+            action.trigger = Trigger::At(example_us);
+        } else {
+            return Err("The script of this run does not play without the bug".to_owned());
+        }
+    }
+}
+
+/// Removes the actions that do nothing, unless a condition below them has to wait for them.
+fn drop_idle_actions(script: &mut Vec<Action>) {
+    let mut is_awaited = false;
+    for index in (0..script.len()).rev() {
+        let action = &script[index];
+        if is_awaited || !action.command().is_empty() {
+            is_awaited |= action.at_us().is_none();
+        } else {
+            script.remove(index);
+        }
+    }
+}
+
+/// When the example has finished setting up, and begins to tell its story.
+fn first_caption_us(script: &[ScriptAction]) -> u64 {
+    let told = script.iter().filter(|action| action.pause_point || !action.caption.is_empty());
+    told.filter_map(done_us).min().unwrap_or(0)
+}
+
+const fn done_us(action: &ScriptAction) -> Option<u64> {
+    if let ActionStatus::Done(at_us) = action.state { Some(at_us) } else { None }
+}
+
+fn stop(at_us: u64, caption: &str) -> Action {
+    Action { pause_point: true, ..Action::new(Trigger::At(at_us), "", &shortened(caption)) }
+}
+
+fn shortened(text: &str) -> String {
+    if text.chars().count() <= TEXT_MAX {
+        return text.to_owned();
+    }
+    text.chars().take(TEXT_MAX - 1).chain(['…']).collect()
+}
+
+/// Where the run stands at its end, and whether its invariants hold.
+fn ending(simulation: &Simulation) -> String {
+    let verdict = verdict(&simulation.frame(Window::default()));
+    format!("{} {verdict}", simulation.status().text())
+}
+
+fn verdict(frame: &Frame) -> String {
+    let violated =
+        frame.invariants.iter().filter(|status| status.state == InvariantState::Violated);
+    let names: Vec<String> = violated.map(|status| format!("“{}”", status.name)).collect();
+    if names.is_empty() {
+        "No invariant is violated.".to_owned()
+    } else {
+        format!("Every invariant holds but {}, which this rule cannot keep.", names.join(" and "))
+    }
+}
