@@ -174,6 +174,28 @@ test("the dialog of bugs opens a scenario with that bug", async () => {
   await page.done();
 });
 
+test("the example of a bug leads to the rule, and to a playground that can restore it", async () => {
+  const page = await synod.openPage({ hash: "scenario=fence-unchecked", isSimple: true });
+  const mainButton = () => page.textContent("#do-continue");
+  const goOnTo = async (label) => {
+    for (let presses = 0; (await mainButton()) !== label; presses += 1) {
+      assert.ok(presses < 10, `the run leads to “${label}”`);
+      await jumpToPausePoint(page);
+    }
+  };
+  await goOnTo("The same, with the rule");
+  await page.press("#do-continue", "Enter");
+  await eventually.match(() => page.textContent(".headline"), /rejects/);
+  await stopped(page);
+  assert.match(await page.textContent(".rule-lines .is-lit"), /below the highest seen/);
+  await goOnTo("Try it yourself");
+  await page.press("#do-continue", "Enter");
+  await eventually.match(() => page.textContent("#harm"), /overwrites/);
+  await page.click("#restore-rule");
+  await page.waitForSelector("#show-me");
+  await page.done();
+});
+
 test("the editor names the line of an error, keeps the text, and opens it once it is correct", async () => {
   const page = await lesson();
   await page.keyboard.press("e");

@@ -16,7 +16,7 @@ pub(crate) use self::bar::Bar;
 pub(crate) use self::guide::{Guide, stop_buttons};
 use crate::base::ByAddress;
 use crate::ports::frames::now_ms;
-use crate::ui::intent::{Action, FaultIntent, Intent, RunIntent, action_info};
+use crate::ui::intent::{Action, FaultIntent, Intent, RunAction, RunIntent, action_info};
 use crate::ui::widgets::{forward, on_action};
 
 /// What the open run is a part of.
@@ -66,6 +66,11 @@ impl Navigation {
     /// Whether the outcome of a fault is reached, and no stop that the user has added is ahead.
     fn is_after_outcome(&self) -> bool {
         self.what_if.is_some() && !self.frame.stops.has_next()
+    }
+
+    /// Whether this is the last stop of a bug's example, or of the same faults with the rule.
+    fn ends_example(&self) -> bool {
+        matches!(self.main, Some((Action::Run(RunAction::WithRule | RunAction::TryBug), _)))
     }
 
     /// The main button. It stays one element while its action changes, so that it keeps the focus.

@@ -174,7 +174,8 @@ impl Dialog {
     pub(crate) const fn needs(&self) -> Needs {
         match self {
             Self::Earlier | Self::Menu { .. } | Self::Partition | Self::Share => Needs::Nothing,
-            Self::Compare
+            Self::Bugs
+            | Self::Compare
             | Self::GivenState
             | Self::Glossary { .. }
             | Self::Help
@@ -184,11 +185,9 @@ impl Dialog {
             | Self::Playback
             | Self::Qr { .. }
             | Self::Rename => Needs::Tools,
-            Self::Bugs
-            | Self::DeckEditor
-            | Self::Editor
-            | Self::Experiments
-            | Self::Gallery { .. } => Needs::ToolsAndSystems,
+            Self::DeckEditor | Self::Editor | Self::Experiments | Self::Gallery { .. } => {
+                Needs::ToolsAndSystems
+            }
         }
     }
 
@@ -389,8 +388,7 @@ impl Dialogs {
             Dialog::ModelCheck if has_code => ("Model check", "", remark(NO_MODEL_CHECK)),
             Dialog::Experiments if has_code => ("Experiments", "", remark(NO_EXPERIMENTS)),
             Dialog::Bugs => {
-                let (bugs, system, cards) = (system.bugs, system.title, self.cards());
-                let body = html! { <Bugs {bugs} {injected} {system} {cards} {intent} /> };
+                let body = html! { <Bugs system={system.name} {injected} {intent} /> };
                 ("Inject a bug", "wide", body)
             }
             Dialog::Compare => {

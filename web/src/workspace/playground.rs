@@ -28,6 +28,15 @@ impl Workspace {
             self.playgrounds.forget(system);
         }
         let saved = self.playgrounds.take(system)?;
+        self.enter_playground(saved, fx)
+    }
+
+    /// Opens this run as a playground. The error is a message for the user.
+    pub(super) fn enter_playground(
+        &mut self,
+        saved: SavedRun,
+        fx: &mut Effects,
+    ) -> Result<(), String> {
         // A speaker wants to say a few words first.
         let is_presented = self.view.is_lecture || self.deck.is_some();
         self.open(saved, Origin::Playground, fx)?;
@@ -71,6 +80,14 @@ impl Workspace {
                     fx,
                 );
             }
+            PlaygroundIntent::RestoreRule => {
+                let Some(bug) = self.pane().data.frame.bug else { return };
+                if self.start_again(self.playgrounds.without_bug(&self.pane().run, bug), fx) {
+                    fx.notify(
+                        "The rule is back, and the run starts again. Undo returns to the bug",
+                    );
+                }
+            }
             PlaygroundIntent::Network(command) => self.session.inject(&command, fx),
             PlaygroundIntent::AddCandidate => self.session.add_candidate(fx),
             PlaygroundIntent::Button(id) => show::press_button(id, &mut self.session, fx),
@@ -110,6 +127,10 @@ impl Workspace {
     pub(super) fn page_through_experiments(&mut self, fx: &mut Effects) {
         let is_at_rest = self.pane().status.is_some();
         match &self.playgrounds.show {
+            // The harm to cause has taken the place of the experiments.
+            None if self.pane().data.frame.bug.is_some() => {
+                self.session.perform(PlaybackAction::PlayPause, fx);
+            }
             None => self.handle_playground(PlaygroundIntent::ShowMe, fx),
             Some(show) if show.has_ended() && is_at_rest => {
                 self.handle_playground(PlaygroundIntent::NextExperiment, fx);

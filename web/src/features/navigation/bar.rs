@@ -21,6 +21,8 @@ pub(crate) struct BarProps {
     pub(crate) diagnosis: Option<Html>,
     /// What is offered if the stop asks for nothing.
     pub(crate) hint: Html,
+    /// The button that shows and hides the rules.
+    pub(crate) rules_button: Html,
     /// What a player without a header has in its place.
     pub(crate) children: Html,
     pub(crate) intent: Callback<Intent>,
@@ -28,9 +30,16 @@ pub(crate) struct BarProps {
 
 #[function_component]
 pub(crate) fn Bar(props: &BarProps) -> Html {
-    let BarProps { navigation, choice, diagnosis, hint, children, intent } = props;
+    let BarProps { navigation, choice, diagnosis, hint, rules_button, children, intent } = props;
     let offers = match (choice, side_buttons(navigation, intent), diagnosis) {
+        // An example may end on the answer to a question, whose choices stay.
+        (Some(choice), buttons, _) if navigation.ends_example() => {
+            html! { <>{ choice.clone() }<div class="way-on wide-only">{ buttons }</div></> }
+        }
         (Some(choice), ..) => choice.clone(),
+        (None, buttons, _) if navigation.ends_example() => {
+            html! { <>{ buttons }{ rules_button.clone() }</> }
+        }
         (None, None, None) => hint.clone(),
         (None, buttons, diagnosis) => html! { <>{ buttons }{ diagnosis.clone() }</> },
     };

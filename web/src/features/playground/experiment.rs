@@ -1,5 +1,7 @@
 //! The thing to try that the row shows. The user pages through them, and nothing is ticked off.
+//! With an injected bug, it is the harm that the bug can do.
 
+use view_model::Bug;
 use yew::{Callback, Html, classes, html};
 
 use crate::ui::intent::{Intent, PlaygroundIntent};
@@ -49,5 +51,23 @@ impl Experiment {
                 </button>
             </div>
         }
+    }
+}
+
+/// What to cause with a bug, and the way back to the correct protocol.
+pub(crate) fn harm(bug: &Bug, intent: &Callback<Intent>) -> Html {
+    html! {
+        <div class="experiment">
+            <p id="harm" aria-live="polite"><b>{ "Try to cause this: " }</b>{ bug.harm }</p>
+            <button
+                type="button"
+                id="restore-rule"
+                class="button"
+                title="Start again on the correct protocol"
+                onclick={intent.reform(|_| Intent::Playground(PlaygroundIntent::RestoreRule))}
+            >
+                { "Restore the rule" }
+            </button>
+        </div>
     }
 }

@@ -8,6 +8,7 @@ use playback::OpensAt;
 use run_format::SavedRun;
 use run_format::deck::Deck;
 use system_api::Playground;
+use view_model::Bug;
 
 use super::Autopilot;
 use super::experiment::Experiment;
@@ -137,13 +138,15 @@ impl Playgrounds {
         }
     }
 
-    /// The start of this playground with the sizes that the row shows, and a state to begin in.
+    /// The start of this playground with its bug, the sizes that the row shows, and a state to begin in.
     pub(crate) fn new_start(
         &self,
         open: &Run,
         set_state: impl FnOnce(&mut SavedRun) -> Result<(), String>,
     ) -> Result<SavedRun, String> {
-        let mut run = playground::start_like(&self.as_it_stands(open)?)?;
+        let earlier = self.as_it_stands(open)?;
+        let mut run = playground::start_like(&earlier)?;
+        playground::copy_bug(&earlier, &mut run)?;
         run.position = None;
         set_state(&mut run)?;
         playground::restart(run)
@@ -158,6 +161,13 @@ impl Playgrounds {
     ) -> Result<SavedRun, String> {
         let mut saved = self.as_it_stands(open)?;
         playground::change_setting(&mut saved, key, value)?;
+        playground::restart(saved)
+    }
+
+    /// The start of this playground with the rule that this bug has broken.
+    pub(crate) fn without_bug(&self, open: &Run, bug: &Bug) -> Result<SavedRun, String> {
+        let mut saved = self.as_it_stands(open)?;
+        catalog::remove_bug(&mut saved, bug);
         playground::restart(saved)
     }
 

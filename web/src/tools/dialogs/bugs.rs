@@ -1,12 +1,11 @@
-//! The dialog "Inject a bug": restarts the run with one rule of the protocol disabled.
+//! The dialog "Inject a bug": lists the bugs of a system, each of which disables one of its rules.
 
 use verify::fuzz::PROGRESS;
 use view_model::Bug;
 use yew::{Callback, Html, Properties, classes, function_component, html};
 
-use super::thumbnail::Card;
-use crate::base::ByAddress;
-use crate::ui::intent::{Intent, RunIntent, ToolIntent};
+use crate::pane::run::System;
+use crate::ui::intent::{Intent, RunIntent};
 
 /// Added for the liveness property. The page cannot check it, because no single state violates it.
 const LIVENESS_NOTE: &str =
@@ -14,45 +13,42 @@ const LIVENESS_NOTE: &str =
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct BugsProps {
-    pub(crate) bugs: &'static [Bug],
+    /// The name of the system.
+    pub(crate) system: &'static str,
     /// The bug that is injected in this run.
     pub(crate) injected: Option<&'static Bug>,
-    /// The title of the system.
-    pub(crate) system: &'static str,
-    /// The scenarios of all systems.
-    pub(crate) cards: ByAddress<Vec<Card>>,
     pub(crate) intent: Callback<Intent>,
 }
 
 #[function_component]
 pub(crate) fn Bugs(props: &BugsProps) -> Html {
+    let Some(system) = catalog::find(props.system) else { return Html::default() };
+    let remove = props.intent.reform(|_| Intent::Run(RunIntent::InjectBug(None)));
     html! {
         <>
             <p>
-                { "Each bug disables one rule of the protocol and restarts this run. Most rules \
-                matter only during failures, so add a crash or a partition and see which \
-                invariant is violated, or open \
-                an example." }
+                { "Each bug disables one rule of the protocol. Watch the harm in its example, try \
+                to cause it yourself in the playground, or inject the bug into this run, which \
+                then restarts." }
             </p>
             if props.injected.is_some() {
-                <p class="button-row">{ inject_button(None, "Remove the bug", &props.intent) }</p>
+                <p class="button-row">
+                    <button type="button" class="button small" onclick={remove}>
+                        { "Remove the bug" }
+                    </button>
+                </p>
             }
             <ul class="bugs">
-                { for props.bugs.iter().map(|it| card(it, props)) }
+                { for system.bugs.iter().map(|bug| card(system, bug, props)) }
             </ul>
         </>
     }
 }
 
-impl BugsProps {
-    /// The index of the scenario that demonstrates this bug, if there is one.
-    fn scenario(&self, bug: &Bug) -> Option<usize> {
-        let mut scenarios = self.cards.iter().map(|card| &card.scenario);
-        scenarios.position(|it| it.system == self.system && it.bug == Some(bug))
-    }
-}
-
-fn card(bug: &'static Bug, props: &BugsProps) -> Html {
+fn card(system: System, bug: &'static Bug, props: &BugsProps) -> Html {
+    let example =
+        catalog::bug_example(system, bug).map(|found| format!("#scenario={}", found.slug));
+    let button = |label, sent| bug_button(label, bug, sent, &props.intent);
     let is_injected = props.injected.is_some_and(|it| it.name == bug.name);
     let liveness = if bug.violates == [PROGRESS] { LIVENESS_NOTE } else { "" };
     html! {
@@ -68,29 +64,18 @@ fn card(bug: &'static Bug, props: &BugsProps) -> Html {
             </p>
             if is_injected { <p class="bug-active">{ "Injected in this run" }</p> }
             <div class="button-row">
-                if !is_injected { { inject_button(Some(bug), "Inject", &props.intent) } }
-                if let Some(index) = props.scenario(bug) {
-                    { example_button(index, bug, &props.intent) }
-                }
+                if let Some(link) = example { { button("Open example", RunIntent::Open(link)) } }
+                { button("Try it yourself", RunIntent::TryBug(bug)) }
+                if !is_injected { { button("Inject", RunIntent::InjectBug(Some(bug))) } }
             </div>
         </li>
     }
 }
 
-/// A button that opens a scenario with this bug.
-fn example_button(index: usize, bug: &'static Bug, intent: &Callback<Intent>) -> Html {
-    let onclick = intent.reform(move |_| Intent::Tool(ToolIntent::Scenario(index)));
-    let name = format!("Open example: {}", bug.label);
-    html! {
-        <button type="button" class="button small" aria-label={name} {onclick}>
-            { "Open example" }
-        </button>
-    }
-}
-
-fn inject_button(bug: Option<&'static Bug>, label: &str, intent: &Callback<Intent>) -> Html {
-    let onclick = intent.reform(move |_| Intent::Run(RunIntent::InjectBug(bug)));
-    let name = bug.map(|bug| format!("{label}: {}", bug.label));
+/// The name of the button has that of its bug, because every card has the same labels.
+fn bug_button(label: &'static str, bug: &Bug, sent: RunIntent, intent: &Callback<Intent>) -> Html {
+    let onclick = intent.reform(move |_| Intent::Run(sent.clone()));
+    let name = format!("{label}: {}", bug.label);
     html! {
         <button type="button" class="button small" aria-label={name} {onclick}>{ label }</button>
     }

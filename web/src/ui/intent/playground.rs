@@ -17,6 +17,8 @@ pub(crate) enum PlaygroundIntent {
     ShowMe,
     /// Presses the system's button with this id.
     Button(&'static str),
+    /// Starts again without the injected bug.
+    RestoreRule,
     ToggleChaos,
     StartOver,
 }

@@ -12,6 +12,9 @@ pub(crate) enum RunAction {
     StartAgain,
     NewSeed,
     PreviousRun,
+    WithRule,
+    TryBug,
+    BugExample,
 }
 
 /// An input that names the run to open.
@@ -27,6 +30,8 @@ pub(crate) enum RunIntent {
     Settings(Vec<(String, String)>),
     /// Restarts the script with this bug, or without any.
     InjectBug(Option<&'static Bug>),
+    /// Opens the playground with this bug.
+    TryBug(&'static Bug),
     /// Opens a link or a file.
     Open(String),
     /// Allows the code of the held runs, and starts them.

@@ -9,6 +9,7 @@ use crate::pane::run::Origin;
 use crate::ui::intent::{
     Action, DialogAction, PlaybackAction, QuestionAction, RunAction, action_info,
 };
+use crate::workspace::bug_example::Example;
 
 /// The action and the label of a button.
 type Button = (Action, &'static str);
@@ -74,6 +75,9 @@ impl Paging<'_> {
     /// The main button, and the actions of those beside it.
     fn buttons(&self) -> (Button, Vec<Action>) {
         let next = self.next();
+        if let Some(buttons) = self.buttons_after_example(next) {
+            return buttons;
+        }
         let mut main = self.button_of(next);
         let mut beside = Vec::new();
         let has_task = self.stops.open_task().is_some() && !self.is_card;
@@ -103,6 +107,20 @@ impl Paging<'_> {
             beside.push(RunAction::NextSlide.into());
         }
         (main, beside)
+    }
+
+    /// The ways on from the last stop of a bug's example, or of the same faults with the rule.
+    fn buttons_after_example(&self, next: Next) -> Option<(Button, Vec<Action>)> {
+        // A talk goes on to its next slide, and an author to the next moment to speak about.
+        let is_alone = !self.is_in_talk() && self.edited_slide.is_none() && !self.is_off_script;
+        if !is_alone || !matches!(next, Next::End | Next::Lesson) {
+            return None;
+        }
+        let (main, beside) = match Example::of(&self.session.runs)? {
+            Example::WithBug => (RunAction::WithRule, RunAction::TryBug),
+            Example::WithRule => (RunAction::TryBug, RunAction::BugExample),
+        };
+        Some((labelled(main), vec![beside.into()]))
     }
 
     fn button_of(&self, next: Next) -> Button {

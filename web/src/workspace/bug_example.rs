@@ -1,0 +1,77 @@
+//! The ways between the example of a bug, the same faults with the rule, and the playground with
+//! that bug.
+
+#[cfg(test)]
+mod tests;
+
+use catalog::decks::Runs;
+use view_model::Bug;
+
+use super::Workspace;
+use crate::pane::run::Run;
+use crate::session::open_runs::OpenRuns;
+use crate::ui::effect::Effects;
+
+/// One of the two runs that show why a rule is needed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Example {
+    WithBug,
+    WithRule,
+}
+
+impl Example {
+    /// Which of them is open, if one is.
+    pub(super) fn of(runs: &OpenRuns) -> Option<Self> {
+        let Run { system, saved, .. } = &runs.active.run;
+        if runs.comparison.is_some() {
+            return None;
+        }
+        let Some(bug) = runs.active.data.frame.bug else {
+            return catalog::removed_bug(system, saved).map(|_| Self::WithRule);
+        };
+        let is_example = runs.scenario?.slug == catalog::bug_example(system, bug)?.slug;
+        is_example.then_some(Self::WithBug)
+    }
+}
+
+impl Workspace {
+    /// The bug that the run has, or that was removed from it to show the rule.
+    fn bug_at_issue(&self) -> Option<&'static Bug> {
+        let pane = self.pane();
+        pane.data.frame.bug.or_else(|| catalog::removed_bug(pane.run.system, &pane.run.saved))
+    }
+
+    /// Plays the faults of the open example on the correct protocol, up to where the rule acts.
+    pub(super) fn play_with_rule(&mut self, fx: &mut Effects) {
+        let run = catalog::with_rule(&self.pane().run.without_interventions());
+        let Some(first) = fx.report(run) else { return };
+        let Some(example) = self.session.runs.scenario else { return };
+        self.start_scenario(Runs { first, second: None, view: example.thumbnail }, fx);
+        self.view.rules.is_open = true;
+        self.session.play_towards_stop();
+    }
+
+    pub(super) fn open_bug_example(&mut self, fx: &mut Effects) {
+        let system = self.pane().run.system;
+        if let Some(example) = self.bug_at_issue().and_then(|bug| catalog::bug_example(system, bug))
+        {
+            self.start_scenario(Runs::of_scenario(example), fx);
+            self.view.rules.is_open = false;
+        }
+    }
+
+    pub(super) fn try_bug_at_issue(&mut self, fx: &mut Effects) {
+        if let Some(bug) = self.bug_at_issue() {
+            self.try_bug(bug, fx);
+        }
+    }
+
+    /// Opens the playground of the open system with this bug.
+    pub(super) fn try_bug(&mut self, bug: &Bug, fx: &mut Effects) {
+        let start = catalog::playground::start_with_bug(self.pane().run.system, bug);
+        let result = start.and_then(|saved| self.enter_playground(saved, fx));
+        fx.report(result);
+        // The playground of a phone has no room for them.
+        self.view.rules.is_open &= !(self.view.is_narrow)();
+    }
+}
