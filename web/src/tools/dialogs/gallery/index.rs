@@ -7,6 +7,7 @@ use catalog::decks;
 use catalog::glossary::{self, GlossaryEntry};
 use run_format::deck::Content;
 use system_api::ThumbnailView;
+use view_model::Bug;
 
 use super::lessons::Lesson;
 use super::search::{self, Document};
@@ -102,11 +103,18 @@ fn of_scenario(card: &catalog::Card) -> Document {
     let catalog::Card { system, section, title, about, run, .. } = card;
     let picture = if card.view == ThumbnailView::Tree { "tree" } else { "" };
     let form = if card.second_run.is_some() { "comparison" } else { "" };
-    let bug = card.bug.map(|bug| format!("injected bug {}", bug.label)).unwrap_or_default();
+    let bug = card.bug.map(|bug| bug_words(&run.system, bug)).unwrap_or_default();
     let violates = card.violates.as_deref().unwrap_or_default();
     let summary = [about, *system, picture, form, &bug, violates, "scenario"].join(" ");
     let details = [*section, &run.questions.join(" "), &run.source].join(" ");
     Document::new(title, &summary, &details)
+}
+
+/// A reader looks for a bug by its name, or by the rule that it breaks.
+fn bug_words(system: &str, bug: &Bug) -> String {
+    let rules = catalog::find(system).map(|entry| entry.system.spec().rules);
+    let lines = rules.map(|rules| rules.changed_by(bug.name)).unwrap_or_default();
+    format!("injected bug {} {} {}", bug.label, bug.behaviour, lines.join(" "))
 }
 
 fn of_exercise(exercise: &ExerciseSummary) -> Document {

@@ -77,6 +77,24 @@ fn scenarios_are_found_by_title_and_by_bug() {
 }
 
 #[test]
+fn bugs_are_found_by_their_rule() {
+    let gallery = Gallery::new();
+    for (query, expected) in [
+        ("votedFor", "second-vote"),
+        ("votedFor", "vote-not-durable"),
+        ("up to date", "longer-log-only"),
+        ("up-to-date", "longer-log-only"),
+        ("highest seen", "fence-unchecked"),
+    ] {
+        let groups = gallery.index.search(query).groups;
+        let scenarios = groups.iter().filter(|group| group.kind == Kind::Scenario);
+        let cards = scenarios.flat_map(|group| &group.indices).map(|index| &gallery.cards[*index]);
+        let bugs: Vec<_> = cards.filter_map(|card| card.scenario.bug).map(|bug| bug.name).collect();
+        assert!(bugs.contains(&expected), "{query}: {bugs:?}");
+    }
+}
+
+#[test]
 fn textbook_terms_and_suggestions_find_scenarios() {
     let gallery = Gallery::new();
     let terms = "Byzantine,equivocation,split brain,partition,livelock,backoff,quorum,fencing";
