@@ -103,7 +103,7 @@ for (const name of SAMPLE) {
           await page.evaluate(() => window.pass(1000));
         }
         // A script may end before its run does.
-        if ((await page.textContent("#do-continue")) === "More lessons") {
+        if (["More lessons", "The same, with the rule"].includes(await page.textContent("#do-continue"))) {
           break;
         }
         await page.keyboard.press(key);
