@@ -218,13 +218,7 @@ fn usual_key_note_is_not_quoted_for_a_bug() {
         let bugs = entry.bugs;
         let with_bug = |bug: &Bug| {
             let plain = Deployment::baseline(entry).with(run_format::BUG_KEY, bug.name);
-            let needed = bug.needs.iter().fold(plain, |run, (key, value)| run.with(key, value));
-            // What the registry's health checks need is shorter than their default timeout.
-            if bug.needs.iter().any(|(key, _)| *key == "check-interval") {
-                needed.with("check-interval", "5s").run
-            } else {
-                needed.run
-            }
+            bug.needs.iter().fold(plain, |run, (key, value)| run.with(key, value)).run
         };
         let scenarios = entry.scenarios.iter().map(|entry| scenario(entry.slug));
         let scenarios =

@@ -29,7 +29,7 @@ pub(crate) const BUGS: &[Bug] = &[
         name: "reports-ignored",
         label: "Ignore reported values",
         behaviour: "A new leader proposes new values for all slots, whatever the acceptors report.",
-        harm: "It can overwrite a value that is already chosen.",
+        harm: "A value that is already chosen is overwritten.",
         source: "Paxos Made Simple §3; §2.2, P2c",
         violates: &["Safe proposals", "Agreement"],
         ..DEFAULT
@@ -65,7 +65,7 @@ pub(crate) const BUGS: &[Bug] = &[
         name: "checkpoint-ignored",
         label: "Treat compacted slots as free",
         behaviour: "A new leader treats the slots that an acceptor has compacted as free.",
-        harm: "It proposes new values for slots that are already chosen and executed.",
+        harm: "The leader proposes new values for slots that are already chosen and executed.",
         source: "Paxos Made Moderately Complex §4.2",
         violates: &["Safe proposals", "Agreement"],
         needs: &[("checkpoint", "5")],

@@ -29,7 +29,7 @@ pub(crate) const BUGS: &[Bug] = &[
         name: "reports-ignored",
         label: "Ignore reported values",
         behaviour: "A proposer proposes its own value, whatever the acceptors report.",
-        harm: "It can overwrite a value that is already chosen.",
+        harm: "A value that is already chosen is overwritten.",
         source: "Paxos Made Simple §2.2, P2c",
         violates: &["Safe proposals", "Agreement"],
         ..DEFAULT
@@ -65,7 +65,7 @@ pub(crate) const BUGS: &[Bug] = &[
         name: "ballots-mixed",
         label: "Count acceptances across ballots",
         behaviour: "A learner adds up the acceptances of a value from different ballots.",
-        harm: "It learns a value that is not chosen, while another one can still be chosen.",
+        harm: "A learner learns a value that is not chosen, while another one can still be chosen.",
         source: "Paxos Made Simple §2.2",
         violates: &["Learner safety"],
         ..DEFAULT

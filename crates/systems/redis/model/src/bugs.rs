@@ -40,7 +40,7 @@ pub(crate) const BUGS: &[Bug] = &[
         name: "no-restart-delay",
         label: "Skip the restart delay",
         behaviour: "A server without persistence accepts commands immediately after a restart.",
-        harm: "It grants a lock that it has forgotten to a second client.",
+        harm: "A restarted server grants a lock that it has forgotten to a second client.",
         source: "Distributed Locks with Redis, crash recovery",
         violates: &[MUTUAL_EXCLUSION],
         needs: &[("persistence", "off"), ("ttl", "10s"), ("restart-delay", "11s")],

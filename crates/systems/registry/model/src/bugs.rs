@@ -57,7 +57,7 @@ pub(crate) const BUGS: &[Bug] = &[
         harm: "Callers send requests to an instance that is still starting.",
         source: "Consul documentation, Define health checks",
         violates: &[INITIAL_HEALTH],
-        needs: &[SINGLE, ("check-interval", "1s")],
+        needs: &[SINGLE, ("check-interval", "1s"), ("check-timeout", "100ms")],
         found_by_model_check: false,
     },
     Bug {
