@@ -87,7 +87,7 @@ pub struct Slide {
     pub slider: Option<Slider>,
     /// The lane below the picture. Without it, only a slider or a comparison has one.
     pub strip: Option<StripLane>,
-    /// What is shown of the run's program. Without it, nothing is until the reader asks.
+    /// What is shown of the run's program or rules. Without it, nothing is until the reader asks.
     pub code: Option<ShownCode>,
     /// The speaker notes, with their line breaks.
     pub notes: String,
@@ -127,18 +127,23 @@ impl From<Content> for Slide {
     }
 }
 
-/// What a slide shows of its program.
+/// What a slide shows of its program, or of the rules of a built-in system.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ShownCode {
     /// Nothing until the reader asks, so the picture has the whole slide.
     None,
     /// The function that has last said or sent something.
     Running,
-    /// The function with this name.
+    /// The function with this name, or the rule with this title.
     Function(String),
 }
 
 impl ShownCode {
+    /// The function or the rule that it names, if it names one.
+    pub fn named(&self) -> Option<&str> {
+        if let Self::Function(name) = self { Some(name) } else { None }
+    }
+
     /// The name in a file.
     pub fn name(&self) -> &str {
         match self {

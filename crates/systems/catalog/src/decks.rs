@@ -13,7 +13,7 @@ use run_format::deck::{self, Content, Deck, Slide, StripLane, Table};
 use run_format::{Action, SavedRun, file, pair};
 use scene::Window;
 use system_api::{Scenario, ThumbnailView};
-use view_model::{Topic, Warning};
+use view_model::{Topic, Warning, WarningKind};
 
 use crate::lessons;
 
@@ -222,10 +222,23 @@ pub fn warnings(deck: &Deck) -> Vec<Warning> {
                 .flat_map(|it| it.setup().warnings())
                 .map(|it| it.within("Second run"));
             let both = first.setup().warnings().into_iter().chain(second);
+            let both = both.chain(unknown_rule(slide, &first));
             all.extend(both.map(|warning| warning.within(&format!("Slide {number}"))));
         }
     }
     all
+}
+
+/// A warning if the slide's `code` names a rule that its run lacks.
+fn unknown_rule(slide: &Slide, run: &Simulation) -> Option<Warning> {
+    let title = slide.code.as_ref()?.named()?;
+    let known: Vec<&str> = run.rules().iter().map(|rule| rule.title).collect();
+    // A user's node has functions instead.
+    if known.is_empty() || known.iter().any(|own| own.eq_ignore_ascii_case(title)) {
+        return None;
+    }
+    let message = format!("This run has no rule “{title}” (choose from {})", known.join(", "));
+    Some(Warning { kind: WarningKind::UnusedSetting, message })
 }
 
 /// The lane that a slide names for its strip and its slider. None leaves the choice to the run.

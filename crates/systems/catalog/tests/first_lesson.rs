@@ -20,9 +20,9 @@ fn checker_is_silent_until_the_user_acts() {
     let mut sim = at_stop("split-brain", 4);
     let frame = sim.frame();
     assert!(frame.bug.is_some() && frame.reported.is_some());
-    assert!(frame.told_bug().is_none() && frame.told_violation().is_none());
+    assert!(frame.told_violation().is_none());
     sim.intervene("skew s1 1s");
-    assert!(sim.frame().told_bug().is_some());
+    assert!(sim.frame().told_violation().is_some());
 }
 
 #[test]

@@ -12,6 +12,7 @@ use std::cell::Cell;
 use catalog::decks::{self, Runs, slider::SliderRuns};
 use maud::{Markup, html};
 use run_format::deck::{Card, Content, Deck, Figure, ShownCode, Slide};
+use view_model::Pseudocode;
 
 use self::prose::Prose;
 pub use self::stops::DOTS_MAX;
@@ -20,6 +21,7 @@ use crate::card::Still;
 use crate::html::{dir, inline_svg, isolated};
 use crate::listing::whole_function;
 use crate::player::{Picture, Room, SlidePlayer};
+use crate::rules::{ShownRule, line_text};
 
 /// The widths of a figure on a large screen and on a phone, as in `article.css`.
 const WIDE: Room = Room::column(758.0);
@@ -158,9 +160,14 @@ impl Writer<'_> {
 
     fn run(&self, slide: &Slide, id: &str) -> Markup {
         let player = || SlidePlayer::open(slide);
-        let draw = |player: &mut SlidePlayer| Drawn {
-            scene: player.scene(),
-            pictures: self.both_widths(player),
+        let mut rules: Vec<Pseudocode> = Vec::new();
+        let draw = |player: &mut SlidePlayer| {
+            if let Some(ShownRule { rule, .. }) = ShownRule::at_playhead(slide, player.simulation())
+                && rules.iter().all(|earlier| earlier.title != rule.title)
+            {
+                rules.push(rule);
+            }
+            Drawn { scene: player.scene(), pictures: self.both_widths(player) }
         };
         let stops = player().map(|player| player.draw_stops(slide.start_us, draw));
         let stops = stops.unwrap_or_default();
@@ -181,6 +188,8 @@ impl Writer<'_> {
             (code(slide))
             @if let Some(start) = start { (stops::still(&start, live.as_ref())) }
             (stops::figure(&stops, id, live.as_ref()))
+            // Above the figure, a rule would answer its questions.
+            @for shown in &rules { (rule(shown)) }
             (outcomes(slide))
             (self.prose.paragraphs(&slide.conclusion))
         }
@@ -215,6 +224,15 @@ fn code(slide: &Slide) -> Markup {
     let Some(lines) = whole_function(&program, name) else { return html! {} };
     // A long line scrolls, which a keyboard can do only with the focus.
     html! { pre tabindex="0" { code { @for line in lines { (line.text) "\n" } } } }
+}
+
+fn rule(rule: &Pseudocode) -> Markup {
+    html! {
+        pre tabindex="0" {
+            b { (rule.title) " (" (rule.source) ")\n" }
+            code { @for line in &rule.lines { (line_text(line)) "\n" } }
+        }
+    }
 }
 
 /// The outcome of each value of a slide's slider.

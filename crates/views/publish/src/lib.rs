@@ -26,6 +26,7 @@ mod html;
 mod label;
 pub mod listing;
 pub mod player;
+mod rules;
 pub mod site;
 pub mod slides;
 pub mod web_links;

@@ -7,7 +7,7 @@ use catalog::decks::stops::{Counter, Stop, Walk};
 use catalog::decks::{Runs, pause_points_reached, seek_cover, seek_time, topic};
 use playback::Simulation;
 use render::layout;
-use render::svg::{Theme, paint, paint_figure, paint_screen, paint_table_alone};
+use render::svg::{Theme, paint, paint_figure, paint_screen, paint_table_alone, with_notice};
 use run_format::deck::{Slide, StripLane};
 use run_format::{Arrangement, Detail, Overlay, SavedRun, Trigger};
 use scene::geometry::to_f64;
@@ -107,6 +107,8 @@ struct ViewChoice {
     main_view: ThumbnailView,
     /// Whether a strip follows, which takes over the chart.
     has_strip: bool,
+    /// Whether the picture names an injected bug. The page does that outside it.
+    names_bug: bool,
 }
 
 impl SlidePlayer {
@@ -216,8 +218,9 @@ impl SlidePlayer {
         let strip = strip.as_ref().filter(|_| arrangement != Arrangement::Sequence);
         let draw = |simulation: &mut Simulation, run: &SavedRun, room: Room| {
             let strip = outcome_strip(simulation).or_else(|| strip?.read(simulation));
+            let has_strip = strip.is_some();
             let shown =
-                ViewChoice { arrangement, main_view: runs.view, has_strip: strip.is_some() };
+                ViewChoice { arrangement, main_view: runs.view, has_strip, names_bug: true };
             let mut images = images(simulation, run, shown, room);
             images.extend(strip.map(|strip| draw_strip(strip, simulation, room)));
             images
@@ -273,13 +276,9 @@ fn scripted_view(run: &SavedRun, frame: &Frame) -> Arrangement {
     done.filter_map(|(action, _)| action.view()).next_back().unwrap_or(Arrangement::Cluster)
 }
 
-/// The scene at the playhead, which names an injected bug only where the simple player does.
+/// The scene at the playhead, with its spotlight.
 fn told_scene(simulation: &Simulation) -> Scene {
-    let mut frame = simulation.frame(Window::default());
-    if frame.told_bug().is_none() {
-        frame.scene.notice.clear();
-    }
-    frame.scene
+    simulation.frame(Window::default()).scene
 }
 
 fn shows_tree(scene: &Scene, main_view: ThumbnailView) -> bool {
@@ -295,6 +294,9 @@ fn images(
 ) -> Vec<String> {
     let Room { width, height, theme } = room;
     let mut scene = told_scene(simulation);
+    if !shown.names_bug {
+        scene.notice.clear();
+    }
     if shown.has_strip {
         scene.panels.retain(|panel| !matches!(panel, Panel::Chart(_)));
     }
@@ -305,7 +307,8 @@ fn images(
     match (shown.arrangement, height) {
         (Arrangement::Cluster, _) if scene.table_alone().is_some() => {
             let planned = simulation.plan_tables().unwrap_or_default();
-            paint_table_alone(&scene, (width, height), &planned, theme).into_iter().collect()
+            let table = paint_table_alone(&scene, (width, height), &planned, theme);
+            Vec::from_iter(table.map(|table| with_notice(table, "Table", &scene.notice, theme)))
         }
         (Arrangement::Cluster, _) if shows_tree => {
             let own = if WIDE <= width { THIRD_PAGE_HEIGHT } else { HALF_PAGE_HEIGHT };
@@ -320,7 +323,10 @@ fn images(
             let above = stage(half.height.unwrap_or(ABOVE_DIAGRAM_HEIGHT));
             vec![above, diagram(simulation, run, &scene, half)]
         }
-        (Arrangement::Sequence, _) => vec![diagram(simulation, run, &scene, room)],
+        (Arrangement::Sequence, _) => {
+            let figure = diagram(simulation, run, &scene, room);
+            vec![with_notice(figure, "Sequence diagram", &scene.notice, theme)]
+        }
     }
 }
 

@@ -290,16 +290,44 @@ fn stage_and_logs(scene: &Scene, layout: &Layout, theme: &Theme) -> (String, f64
 /// The stage, with the notice of the scene below it.
 fn stage(scene: &Scene, layout: &Layout, theme: &Theme) -> String {
     let mut body = stage::paint(scene, layout, theme);
-    if !scene.notice.is_empty() {
-        let style = TextStyle::new(Face::Role, Anchor::Start, theme.text(Tone::Bad));
-        write_text(&mut body, Point::new(12.0, layout.height + 14.0), style, &scene.notice);
-    }
+    write_notice(&mut body, layout.height, &scene.notice, theme);
     body
+}
+
+const NOTICE_HEIGHT: f64 = 24.0;
+
+fn write_notice(body: &mut String, top: f64, notice: &str, theme: &Theme) {
+    if !notice.is_empty() {
+        let style = TextStyle::new(Face::Role, Anchor::Start, theme.text(Tone::Bad));
+        write_text(body, Point::new(12.0, top + 14.0), style, notice);
+    }
+}
+
+/// Puts the notice of a scene below a [`document`] that does not show its stage.
+pub fn with_notice(picture: String, title: &str, notice: &str, theme: &Theme) -> String {
+    if notice.is_empty() {
+        return picture;
+    }
+    let scale = f64::from(theme.scale);
+    let (width, height) = document_size(&picture);
+    let (width, height) = (width / scale, height / scale);
+    let mut body = format!("<g transform=\"scale({})\">{picture}</g>\n", 1.0 / scale);
+    write_notice(&mut body, height, notice, theme);
+    document((width, height + NOTICE_HEIGHT), theme, &format!("{title}. {notice}"), &body)
+}
+
+/// The width and the height of a [`document`].
+pub fn document_size(svg: &str) -> (f64, f64) {
+    let length = |attribute: &str| {
+        let (_, rest) = svg.split_once(attribute)?;
+        rest.split('"').next()?.parse().ok()
+    };
+    length(" width=\"").zip(length(" height=\"")).expect("a document begins with its size")
 }
 
 /// The height of the stage, with space for the notice.
 fn stage_height(scene: &Scene, layout: &Layout) -> f64 {
-    layout.height + if scene.notice.is_empty() { 0.0 } else { 24.0 }
+    layout.height + if scene.notice.is_empty() { 0.0 } else { NOTICE_HEIGHT }
 }
 
 /// Lists the nodes, for screen readers.

@@ -5,7 +5,7 @@ mod text;
 use std::ops::RangeInclusive;
 
 use playback::{Seek, Simulation, StopReason};
-use render::svg::Theme;
+use render::svg::{Theme, with_notice};
 use run_format::SavedRun;
 use run_format::duration::show_us;
 use scene::Window;
@@ -119,11 +119,9 @@ impl Export {
                 let (overlay, spotlight) = shown.unwrap_or_default();
                 diagram.prepare(&overlay, simulation);
                 let hidden = simulation.script().hidden_details().cloned().collect();
-                self.picture(
-                    &diagram,
-                    saved,
-                    View { hidden, spotlight, overlay, ..View::new((0.0, 0.0), to_us, saved) },
-                )
+                let view =
+                    View { hidden, spotlight, overlay, ..View::new((0.0, 0.0), to_us, saved) };
+                self.picture(&diagram, saved, view, &simulation.scene(Window::default()).notice)
             }
         })
     }
@@ -138,7 +136,7 @@ impl Export {
         Ok(())
     }
 
-    fn picture(&self, diagram: &Diagram, saved: &SavedRun, mut view: View) -> String {
+    fn picture(&self, diagram: &Diagram, saved: &SavedRun, mut view: View, notice: &str) -> String {
         view.filter = self.filter.clone();
         if self.format == Format::Figure {
             view.level = Level::Figure;
@@ -151,7 +149,8 @@ impl Export {
             (width.max(natural.0), height)
         });
         let title = format!("Sequence diagram: {}", saved.title);
-        svg(&draw(diagram, &view, &self.theme), &self.theme, &title)
+        let picture = svg(&draw(diagram, &view, &self.theme), &self.theme, &title);
+        with_notice(picture, &title, notice, &self.theme)
     }
 }
 

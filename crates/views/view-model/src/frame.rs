@@ -94,11 +94,6 @@ impl Frame {
         !self.can_undo && (self.pause_point.is_some() || self.stops.has_next())
     }
 
-    /// The injected bug, unless the author tells the run and does not speak of a bug here.
-    pub fn told_bug(&self) -> Option<&'static Bug> {
-        self.bug.filter(|_| !self.is_told() || self.caption_has("bug"))
-    }
-
     /// The violation to report, unless the author tells the run and does not speak of it here.
     pub fn told_violation(&self) -> Option<&ViolationReport> {
         let report = self.reported.as_ref()?;

@@ -117,7 +117,12 @@ fn hide_elsewhere(detail: &Detail, scene: &mut Scene) {
             scene.sets.clear();
             scene.partition.sides.iter_mut().for_each(|side| side.quorum = None);
         }
-        Detail::Bug => scene.notice.clear(),
+        // Its name stays hidden, but nobody may take the run for the real protocol.
+        Detail::Bug => {
+            if !scene.notice.is_empty() {
+                "Injected bug".clone_into(&mut scene.notice);
+            }
+        }
         Detail::StateOf(name) => {
             hide_in_tree(name, scene);
             hide_in_tables(name, scene);

@@ -220,10 +220,11 @@ fn check_kind(slide: &Fields<'_>) -> Result<(), FileError> {
     if !has_run && slide.has("strip") {
         return Err(slide.error("strip", "a `strip` needs a `scenario` or a `run`"));
     }
-    if let Some(name) =
-        ["program", "code"].into_iter().find(|it| slide.has(it) && !slide.has("run"))
-    {
-        return Err(slide.error(name, format!("`{name}` needs a `run`")));
+    if !has_run && slide.has("code") {
+        return Err(slide.error("code", "`code` needs a `scenario` or a `run`"));
+    }
+    if slide.has("program") && !slide.has("run") {
+        return Err(slide.error("program", "`program` needs a `run`"));
     }
     if has_run && slide.has("exercise") {
         return Err(slide.error("exercise", "only a title card can have an `exercise`"));

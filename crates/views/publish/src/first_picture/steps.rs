@@ -104,7 +104,7 @@ impl Moment {
             pictures: json!(WINDOWS.each_ref().map(|window| player.screen(slide, window))),
             code,
             has_slider: player.shows_slider(slide),
-            bug: frame.told_bug().map(|bug| if frame.is_bug_hidden { "" } else { bug.label }),
+            bug: frame.bug.map(|bug| if frame.is_bug_hidden { "" } else { bug.label }),
             violation: reported
                 .map(|report| format!("{}: {}.", violation_heading(report), report.invariant)),
         }

@@ -1,5 +1,7 @@
 //! Joins the images of a picture, for a room that cannot be scrolled.
 
+use render::svg::document_size;
+
 use super::{Picture, Room, SlidePlayer};
 
 /// An excess of up to this many CSS pixels is not worth drawing a picture again.
@@ -35,13 +37,4 @@ impl Picture {
         let sizes = self.images.iter().map(|image| document_size(image));
         sizes.fold((0.0, 0.0), |(width, height), size| (size.0.max(width), height + size.1))
     }
-}
-
-/// The width and the height of a [document](render::svg::document).
-fn document_size(svg: &str) -> (f64, f64) {
-    let length = |attribute: &str| {
-        let (_, rest) = svg.split_once(attribute)?;
-        rest.split('"').next()?.parse().ok()
-    };
-    length(" width=\"").zip(length(" height=\"")).expect("a document begins with its size")
 }

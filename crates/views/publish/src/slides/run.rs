@@ -12,6 +12,7 @@ use super::layout::{self, Row};
 use super::page::{Page, Paragraph, Role, Style};
 use crate::listing::Excerpt;
 use crate::player::SlidePlayer;
+use crate::rules::ShownRule;
 
 /// A run that is being played from stop to stop.
 pub(super) struct RunPages {
@@ -74,7 +75,8 @@ impl RunPages {
         if !row.is_empty() && self.code().is_some() {
             row = vec![(Role::Choice, row.into_iter().flat_map(|(_, text)| text).collect())];
         }
-        self.add_page(Paragraph::new(&action.question, Style::Marked), row);
+        // A rule would give the answer away.
+        self.push_page(Paragraph::new(&action.question, Style::Marked), self.code(), row);
         // After a suspension, the script's answer may be about another run.
         if let Some((_, page)) =
             self.pages.last_mut().filter(|_| !self.player.runs.has_suspension())
@@ -118,8 +120,13 @@ impl RunPages {
     }
 
     fn add_page(&mut self, title: Paragraph, row: Row) {
+        let code = self.code().or_else(|| self.rule());
+        self.push_page(title, code, row);
+    }
+
+    fn push_page(&mut self, title: Paragraph, code: Option<Vec<Paragraph>>, row: Row) {
         let (stop, _) = self.counter.read(&self.player.walk.frame());
-        let code = self.code().map(|lines| (Role::Code, lines));
+        let code = code.map(|lines| (Role::Code, lines));
         let row = code.into_iter().chain(row).collect();
         let premise = if self.pages.is_empty() { decks::premise(&self.slide) } else { "" };
         let page = layout::stop(premise, title, row, &mut self.player);
@@ -140,6 +147,13 @@ impl RunPages {
             Some(_) | None => Paragraph::new(line.text, Style::Plain),
         });
         Some(paragraphs.collect())
+    }
+
+    /// The lines of the rule that the slide shows at the playhead.
+    fn rule(&mut self) -> Option<Vec<Paragraph>> {
+        let shown = ShownRule::at_playhead(&self.slide, self.player.simulation())?;
+        let style = |is_lit| if is_lit { Style::Marked } else { Style::Plain };
+        Some(shown.lines().map(|(text, is_lit)| Paragraph::new(text, style(is_lit))).collect())
     }
 
     /// All pages, with their footers and notes.

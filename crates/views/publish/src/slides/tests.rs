@@ -271,3 +271,28 @@ fn outcome_has_its_strip() {
     let (last, earlier) = builder.pages().split_last().unwrap();
     assert_eq!(documents(last), documents(&earlier[0]) + 1, "{:?}", titles(&builder));
 }
+
+#[test]
+#[ignore = "slow: lays out whole slide files"]
+fn rule_is_on_every_page_but_the_question() {
+    let builder = build("deck = 1\n[[slide]]\nscenario = 'double-vote'\ncode = 'Voting'", SITE);
+    let has_rule = |page: &Page| page.texts.iter().any(|text| text.role == Role::Code);
+    let is_question = |page: &Page| page.texts.iter().any(|text| text.role == Role::Choice);
+    assert!(builder.pages().iter().any(is_question));
+    for page in builder.pages() {
+        assert_eq!(has_rule(page), !is_question(page), "{:?}", page.texts);
+    }
+}
+
+#[test]
+#[ignore = "slow: lays out whole slide files"]
+fn every_picture_names_the_injected_bug() {
+    for field in ["view = 'cluster'", "view = 'sequence'", "hide = ['cluster']", "hide = ['bug']"] {
+        let deck = format!("deck = 1\n[[slide]]\nscenario = 'answered-too-early'\n{field}");
+        for page in build(&deck, SITE).pages() {
+            let svg = &page.images[0].svg;
+            assert!(svg.contains(">Injected bug"), "{field}");
+            assert_eq!(svg.contains(">Injected bug: "), field != "hide = ['bug']", "{field}");
+        }
+    }
+}
