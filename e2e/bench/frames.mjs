@@ -31,6 +31,8 @@ const STAGES = {
   simple: { link: "#scenario=election", config: [], packetsMin: 1, controls: "simple" },
   // Playgrounds under chaos, after these clicks.
   "play-raft": { link: "#play=raft", packetsMin: 1, clicks: ["chaos"] },
+  "play-raft-rules": { link: "#play=raft", packetsMin: 1, clicks: ["do-algorithm", "chaos"] },
+  "play-raft-both": { link: "#play=raft", packetsMin: 1, clicks: ["show-both", "chaos"] },
   "play-raft-9": { link: "#play=raft", packetsMin: 8, clicks: [...Array(4).fill("more-servers"), "chaos"] },
   "play-zookeeper": { link: "#play=zookeeper", packetsMin: 1, clicks: ["chaos"] },
   "play-zookeeper-9": { link: "#play=zookeeper", packetsMin: 8, clicks: [...Array(6).fill("more-servers"), "chaos"] },

@@ -147,7 +147,7 @@ test("a model check keeps to its typed bounds", async () => {
   await openDialog(page, "v");
   await page.focus("#seek-flaw");
   await type(page, "None{Tab}{Tab}2{Tab}3{Tab}4{Tab}100{Enter}");
-  await eventually.match(() => page.textContent(".model-check-progress"), /3 crashes, 4 lost.*No violation in 1\d\d states/);
+  await eventually.match(() => page.textContent(".model-check-progress"), /No violation in 1\d\d states.*3 crashes, 4 lost/);
   await page.done();
 });
 

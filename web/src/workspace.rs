@@ -6,6 +6,7 @@
 //! after each message.
 
 mod bookmark;
+mod bug_example;
 mod caption;
 mod code;
 pub(crate) mod consent;
@@ -49,6 +50,7 @@ use crate::features::caption::announcer::Announcer;
 use crate::features::deck::OpenDeck;
 use crate::features::playground::Playgrounds;
 use crate::features::questions::{Answers, Quiz};
+use crate::features::rules::RulesPanel;
 use crate::features::spotlight;
 use crate::features::strip::Strips;
 use crate::features::view_state::{Level, ViewState};
@@ -123,6 +125,7 @@ pub(crate) struct Workspace {
 struct Details {
     status: fn(&mut Session),
     explanation: fn(&mut ExplanationPanel, &mut Session),
+    rules: fn(&mut RulesPanel, &mut Session),
     others: fn(&mut Workspace),
 }
 
@@ -134,6 +137,7 @@ fn details() -> Option<Details> {
             Details {
                 status: crate::features::playground::refresh_status,
                 explanation: ExplanationPanel::refresh,
+                rules: RulesPanel::refresh,
                 others: Workspace::refresh_details,
             }
         }
@@ -222,6 +226,12 @@ impl Workspace {
             // The spotlight can choose the server whose tree is shown.
             self.session.refresh_main_pictures(fx);
             self.refresh_texts(if is_paused { Mode::Paused } else { Mode::Playing }, fx);
+        }
+        // The other panels lag behind during playback, but the lit line goes with the caption.
+        if (self.view.rules.is_open || self.view.rules.content.is_some())
+            && let Some(details) = details()
+        {
+            (details.rules)(&mut self.view.rules, &mut self.session);
         }
         if fx.take_stale(Derived::AltText) {
             self.session.runs.iter_mut().for_each(|pane| pane.data.refresh_alt_text());

@@ -5,6 +5,7 @@ use sequence_diagram::Target;
 use yew::{Callback, Html, html};
 
 use super::callbacks::Callbacks;
+use crate::features::rules::view::Rules;
 use crate::features::why::Why;
 use crate::pane::Pane;
 use crate::pane::diagram::view::Sequence;
@@ -47,6 +48,19 @@ pub(super) fn sequence(pane: &Pane, player: &Player, intent: &Callback<Intent>) 
             selected={selected}
             options={diagram.options.clone()}
             intent={intent.clone()}
+        />
+    }
+}
+
+/// The algorithm beside the picture.
+pub(super) fn rules(workspace: &Workspace, callbacks: &Callbacks) -> Html {
+    let Some(content) = workspace.view.rules.content.clone() else { return Html::default() };
+    html! {
+        <Rules
+            {content}
+            withheld={workspace.withheld_rules()}
+            offers_examples={!workspace.environment.is_embedded()}
+            intent={callbacks.intent.clone()}
         />
     }
 }

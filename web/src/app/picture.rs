@@ -46,9 +46,15 @@ pub(super) fn view(
     let runs = &workspace.session.runs;
     // The run behind a title card, or beside it, belongs to another slide.
     let is_card = workspace.deck.as_ref().is_some_and(|deck| deck.card().is_some());
+    let rules = controls::entries().filter(|_| workspace.shows_rules());
+    let class = classes!(
+        "picture",
+        runs.comparison.is_some().then_some("is-pair"),
+        rules.map(|_| "has-rules"),
+    );
     html! {
         <div
-            class={classes!("picture", runs.comparison.is_some().then_some("is-pair"))}
+            {class}
             id="stage"
             tabindex="-1"
             inert={is_card}
@@ -57,6 +63,7 @@ pub(super) fn view(
             // Keys apply only in a list of their own. They let a pane keep its observed elements.
             <>{ for runs.in_order().iter().map(|it| pane(it, overlay, workspace, callbacks)) }</>
             if runs.comparison.is_some() { { explanation(workspace, callbacks) } }
+            if let Some(part) = rules { { (part.rules)(workspace, callbacks) } }
         </div>
     }
 }

@@ -9,6 +9,7 @@ use crate::features::deck::slide_counter;
 use crate::features::faults::selection;
 use crate::features::header::{Header, SimpleHeader, bug_badge};
 use crate::features::navigation::{Bar, Guide, stop_buttons};
+use crate::features::rules::banner;
 use crate::features::timeline::{Footer, Playback};
 use crate::pane::diagram::view::switch;
 use crate::pane::pointer::Drag;
@@ -89,7 +90,9 @@ impl App {
             <Bar
                 navigation={workspace.paging().navigation()}
                 {choice}
-                diagnosis={stall.map(|text| diagnosis(&text, intent))} hint={self.hint()}
+                diagnosis={stall.map(|text| diagnosis(&text, intent))}
+                hint={self.hint()}
+                rules_button={self.code_button()}
                 intent={intent.clone()}
             >
                 { self.way_to_header() }
@@ -129,8 +132,27 @@ impl App {
         pane.data.layout.tree.as_ref().and_then(|_| candidate_button(pane, &self.callbacks.intent))
     }
 
-    /// Shows and hides the code of a slide whose point is something else.
+    pub(super) fn rules_button(&self) -> Html {
+        let action = action_info(ViewAction::Rules);
+        html! {
+            <button
+                type="button"
+                id="do-algorithm"
+                class="button"
+                title={action.title()}
+                aria-pressed={self.workspace.shows_rules().to_string()}
+                onclick={on_action(ViewAction::Rules, &self.callbacks.intent)}
+            >
+                { action.label }
+            </button>
+        }
+    }
+
+    /// Shows and hides the rules, or the code of a slide whose point is something else.
     fn code_button(&self) -> Html {
+        if self.workspace.offers_rules() && !self.workspace.environment.is_embedded() {
+            return self.rules_button();
+        }
         let is_shown = self.workspace.shown_code().is_some();
         let onclick = self.callbacks.intent.reform(|_| Intent::Deck(DeckIntent::ToggleCode));
         html! {
@@ -182,7 +204,7 @@ impl App {
                 <h1 class="crumb-title" dir={dir(workspace.title())}>
                     { workspace.title().to_owned() }
                 </h1>
-                { bug_badge(frame, frame.told_bug()) }
+                { bug_badge(frame) }
                 if workspace.environment.has_audience(&workspace.view) && is_playground {
                     { self.drag_switch() }
                 }
@@ -256,15 +278,18 @@ impl App {
         let edit = |_| Intent::Tool(ToolIntent::EditCaption);
         let on_edit = workspace.edited_index().map(|_| self.callbacks.intent.reform(edit));
         html! {
-            <Caption
-                {on_edit}
-                {row}
-                {frames}
-                intent={self.callbacks.intent.clone()}
-                violation_intent={self.callbacks.of(slot)}
-            >
-                if !workspace.view.is_simple() { { self.caption_controls() } }
-            </Caption>
+            <>
+                <Caption
+                    {on_edit}
+                    {row}
+                    {frames}
+                    intent={self.callbacks.intent.clone()}
+                    violation_intent={self.callbacks.of(slot)}
+                >
+                    if !workspace.view.is_simple() { { self.caption_controls() } }
+                </Caption>
+                { banner::view(workspace.changed_lines()) }
+            </>
         }
     }
 

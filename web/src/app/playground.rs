@@ -5,7 +5,7 @@ use yew::{Html, classes, html};
 
 use super::App;
 use crate::features::playground::row::{Row, tally};
-use crate::features::playground::{overlay, sizes};
+use crate::features::playground::{experiment, overlay, sizes};
 use crate::features::timeline::speeds;
 use crate::pane::diagram::view::switch;
 use crate::ui::intent::{FaultAction, Intent, PlaybackAction, PlaygroundIntent, ToolAction};
@@ -43,6 +43,8 @@ impl App {
                         <p id="chaos-tally">
                             { tally(autopilot.fault_count(), &pane.data.panel_frame) }
                         </p>
+                    } else if let Some(bug) = pane.data.frame.bug {
+                        { experiment::harm(bug, intent) }
                     } else if pane.run.simulation.setup().config().given_state().is_some() {
                         // The experiments begin from empty disks.
                         <p />
@@ -52,7 +54,10 @@ impl App {
                     <div class="playground-actions">
                         { self.playground_actions() }
                         { for playground.buttons.iter().map(|own| self.cluster_button(own)) }
-                        if !pane.has_selection() { { switch(workspace.arrangement(), intent) } }
+                        if !pane.has_selection() {
+                            { switch(workspace.arrangement(), intent) }
+                            { self.rules_button() }
+                        }
                         { self.lesson_link() }
                     </div>
                 </div>

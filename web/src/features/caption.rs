@@ -143,6 +143,8 @@ pub(crate) struct Violation {
     pub(crate) run: Option<AttrValue>,
     /// Whether the playhead is at the violating step.
     pub(crate) is_now: bool,
+    /// When its run or slide starts, if a link has led straight to this later moment.
+    pub(crate) start_us: Option<u64>,
     pub(crate) slot: Slot,
 }
 
@@ -405,9 +407,18 @@ fn detail(reason: &str, source: &str, intent: &Callback<Intent>) -> Html {
     }
 }
 
+fn watch_button(start_us: u64, intent: &Callback<Intent>) -> Html {
+    let onclick = intent.reform(move |_| Intent::Playback(PlaybackIntent::PlayFrom(start_us)));
+    html! {
+        <button type="button" id="watch-from-start" class="why-link" {onclick}>
+            { "Watch from the start" }
+        </button>
+    }
+}
+
 /// The report of a violation. It shares the caption row, so that it covers no part of the picture.
 fn violation(violation: &Violation, props: &CaptionProps) -> Html {
-    let Violation { report, run, is_now, .. } = violation;
+    let Violation { report, run, is_now, start_us, .. } = violation;
     let step = report.step;
     let evidence = spotlight::sentence(&report.evidence, &violation.frame.scene);
     let jump =
@@ -442,6 +453,7 @@ fn violation(violation: &Violation, props: &CaptionProps) -> Html {
                 >
                     { "Why?" }
                 </button>
+                if let Some(start_us) = *start_us { { watch_button(start_us, &props.intent) } }
             </p>
             <div class="violation-buttons">
                 <button

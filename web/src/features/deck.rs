@@ -16,6 +16,7 @@ use run_format::{Arrangement, SavedRun};
 
 pub(crate) use self::card::slide_counter;
 use self::slider::SliderState;
+use super::rules::has_rules;
 use super::view_state::ViewState;
 use crate::base::ByAddress;
 use crate::pane::run::{Origin, Run};
@@ -182,6 +183,8 @@ impl OpenDeck {
         fx: &mut Effects,
     ) {
         let Some(slide) = self.deck.slides.get(cursor.slide) else { return };
+        // A deck that has just been opened is at slide 0, but has not shown it yet.
+        let is_other_slide = cursor.slide != self.index || self.first_stop.is_none();
         if cursor.slide != self.index {
             (self.index, self.slider) = (cursor.slide, SliderState::of(slide));
             self.is_code_requested = false;
@@ -194,6 +197,10 @@ impl OpenDeck {
         fx.invalidate(Derived::Title);
         fx.invalidate(Derived::SavedRun);
         let result = self.load_runs(session, view, fx);
+        if is_other_slide {
+            let has_rules = self.card().is_none() && has_rules(&session.runs.active);
+            view.rules.set_for_slide(self.own_code().filter(|_| has_rules));
+        }
         self.stops = Counter::default();
         self.own_suspension_us = None;
         self.first_stop = None;

@@ -5,7 +5,7 @@ mod invariants;
 mod tools;
 
 use catalog::{LISTINGS, Listing};
-use view_model::{Bug, Frame, SettingForm};
+use view_model::{Frame, SettingForm};
 use yew::{AttrValue, Callback, Event, Html, Properties, function_component, html};
 
 use self::tools::Tools;
@@ -48,7 +48,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
                 <h1 class="crumb-title" dir={dir(title)} title={title.clone()}>
                     { title.clone() }
                 </h1>
-                { bug_badge(frame, frame.bug) }
+                { bug_badge(frame) }
                 { for changed.iter().map(|changed| settings_badge(changed, intent)) }
             </div>
             { faults::badge::view(&faults_menu, frame, intent) }
@@ -108,7 +108,7 @@ pub(crate) fn SimpleHeader(props: &SimpleHeaderProps) -> Html {
                 <h1 class="crumb-title" dir={dir(title)} title={title.clone()}>
                     { title.clone() }
                 </h1>
-                { bug_badge(frame, frame.told_bug()) }
+                { bug_badge(frame) }
             </div>
             if *is_playground { { playgrounds(system, intent) } }
             <nav class="header-buttons" aria-label="Page">
@@ -158,10 +158,10 @@ fn playgrounds(current: &str, intent: &Callback<Intent>) -> Html {
 }
 
 /// Says that a bug is injected, and names it unless the lesson hides that.
-pub(crate) fn bug_badge(frame: &Frame, bug: Option<&Bug>) -> Html {
-    let label = bug.filter(|_| !frame.is_bug_hidden).map(|bug| bug.label);
+pub(crate) fn bug_badge(frame: &Frame) -> Html {
+    let label = frame.bug.filter(|_| !frame.is_bug_hidden).map(|bug| bug.label);
     html! {
-        if bug.is_some() {
+        if frame.bug.is_some() {
             <p class="bug-badge" title={label}>
                 <b>{ "Injected bug" }</b>
                 if let Some(label) = label { <span class="bug-label">{ ": " }{ label }</span> }

@@ -10,6 +10,7 @@ use sequence_diagram::Level as DiagramLevel;
 use serde::{Deserialize, Serialize};
 
 use super::drawer::tab_id;
+use super::rules::RulesPanel;
 use super::why::ExplanationPanel;
 use crate::pane::Pane;
 use crate::pane::run::Run;
@@ -51,6 +52,7 @@ pub(crate) struct ViewState {
     pub(crate) is_remote_controlled: bool,
     pub(crate) drawer: DrawerState,
     pub(crate) explanation: ExplanationPanel,
+    pub(crate) rules: RulesPanel,
     /// Whether the page currently has the layout for phones.
     pub(crate) is_narrow: fn() -> bool,
     arrangement: Option<Override>,
@@ -64,6 +66,7 @@ impl ViewState {
             is_remote_controlled: false,
             drawer: DrawerState { is_open: false, tab: Tab::Events },
             explanation: ExplanationPanel::default(),
+            rules: RulesPanel::default(),
             is_narrow,
             arrangement: None,
         }
@@ -190,6 +193,20 @@ impl ViewState {
     pub(crate) fn choose_arrangement(&mut self, arrangement: Arrangement, pane: &Pane) {
         let scripted_count = Some(pane.scripted_arrangements().count());
         self.arrangement = Some(Override { arrangement, scripted_count });
+        // Three views would leave none of them legible.
+        if arrangement == Arrangement::Both {
+            self.rules.is_open = false;
+        }
+    }
+
+    pub(crate) fn toggle_rules(&mut self, pane: &Pane, fx: &mut Effects) {
+        // "Why?" covers the rules, so the user then asks to see them.
+        self.rules.is_open = !self.rules.is_open || self.explanation.content.is_some();
+        self.explanation.content = None;
+        if self.rules.is_open && self.arrangement(pane) == Arrangement::Both {
+            self.choose_arrangement(Arrangement::Cluster, pane);
+        }
+        fx.invalidate(Derived::Panels);
     }
 
     /// Overrides the arrangement for the whole run, or with `None` follows the script.
@@ -206,7 +223,8 @@ impl ViewState {
     pub(crate) fn arrange_playground(&mut self, pane: &Pane) {
         let wants_figure =
             pane.run.simulation.playground().is_some_and(|own| own.opens_with_figure);
-        self.pin_arrangement((wants_figure && !(self.is_narrow)()).then_some(Arrangement::Both));
+        let has_room = !(self.is_narrow)() && !self.rules.is_open;
+        self.pin_arrangement((wants_figure && has_room).then_some(Arrangement::Both));
     }
 
     /// Adds the sequence diagram to the cluster, unless the logs need its room, or a phone has none.

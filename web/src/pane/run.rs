@@ -1,12 +1,14 @@
 //! A simulation with its origin, and the runs that the page accepts from links and files.
 
+use std::cell::OnceCell;
+
 use catalog::ReadError;
 use catalog::exercises::FAILED_CHECK;
 use catalog::links::{Form, Link, LinkContent, LinkedRuns};
 use playback::{Meaning, OpensAt, Simulation};
 use run_format::{ClockMode, Program, SavedRun, file, link};
 use system_api::{Scenario, SystemEntry};
-use view_model::{SettingForm, Warning};
+use view_model::{CodeLine, SettingForm, Warning};
 
 use crate::base::ByAddress;
 use crate::ui::effect::{Derived, Effects};
@@ -33,6 +35,10 @@ pub(crate) struct Run {
     pub(crate) changed_settings: ByAddress<Vec<SettingForm>>,
     /// Warnings about unknown nodes and unused settings.
     pub(crate) warnings: Vec<Warning>,
+    /// The moment at which its link has opened it, if that is not its start.
+    pub(crate) shared_us: Option<u64>,
+    /// The lines that the injected bug changes. The home page lacks the code that finds them.
+    pub(crate) changed_lines: OnceCell<Vec<CodeLine>>,
 }
 
 /// Where a run came from.
@@ -90,12 +96,27 @@ impl Run {
         Ok(Self {
             warnings: simulation.setup().warnings(),
             changed_settings: ByAddress::new(changed),
+            shared_us: saved.position.map(|position| position.at_us),
+            changed_lines: OnceCell::new(),
             saved: ByAddress::new(saved),
             edited: None,
             has_added_clients: false,
             simulation,
             system,
             origin,
+        })
+    }
+
+    /// The lines of the rules that the injected bug changes, each once.
+    pub(crate) fn changed_lines(&self) -> &[CodeLine] {
+        self.changed_lines.get_or_init(|| {
+            let mut changed: Vec<CodeLine> = Vec::new();
+            for line in self.simulation.rules().into_iter().flat_map(|rule| rule.lines) {
+                if line.bug.is_some() && changed.iter().all(|earlier| earlier.code != line.code) {
+                    changed.push(line);
+                }
+            }
+            changed
         })
     }
 

@@ -77,7 +77,7 @@ pub(crate) fn base() -> String {
 
 /// The state that the URL encodes: the run's version and time, the slide with its pause point and
 /// the value of its slider, and the view options.
-pub(crate) type AddressState = (u64, u64, Option<[usize; 3]>, [&'static str; 5]);
+pub(crate) type AddressState = (u64, u64, Option<[usize; 3]>, [&'static str; 6]);
 
 /// The id of the current history entry, if the page has assigned one.
 pub(crate) fn entry_id() -> Option<String> {

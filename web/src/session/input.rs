@@ -26,6 +26,10 @@ impl Session {
     pub(crate) fn handle(&mut self, intent: &PlaybackIntent, fx: &mut Effects) {
         match *intent {
             PlaybackIntent::Seek(at_us) => self.seek(Seek::To(at_us), fx),
+            PlaybackIntent::PlayFrom(at_us) => {
+                self.seek(Seek::To(at_us), fx);
+                self.play_on_arrival();
+            }
             PlaybackIntent::AfterStep(step) => self.seek(Seek::AfterStep(step), fx),
             PlaybackIntent::PlayUntil(target) => self.seek_until(target, fx),
             PlaybackIntent::Speed(index) => self.player.set_speed(index, self.at_us()),

@@ -1,7 +1,7 @@
 //! Exports runs and decks as files and images.
 
 use publish::embed_poster;
-use render::svg::{BelowStage, Theme, paint, paint_with_caption};
+use render::svg::{BelowStage, Theme, paint, paint_with_caption, with_notice};
 use run_format::deck::{self, Deck};
 use scene::Scene;
 use sequence_diagram::{Export, Format};
@@ -95,6 +95,7 @@ pub(crate) fn strip(
         return fx.notify("This run has no lane yet. Play it first");
     }
     let svg = strip::svg(&strip, PICTURE_SIZE.0, Density::Roomy, theme);
+    let svg = with_notice(svg, "Strip", &workspace.pane().data.frame.scene.notice, theme);
     fx.push(image(format, &format!("{title} strip"), svg));
 }
 

@@ -68,6 +68,7 @@ impl Workspace {
             pauses: session.player.stops_at_pause_points && self.stops().exist(),
             lecture: self.view.is_lecture,
             playground: session.is_free(),
+            rules: self.view.rules.is_open,
         }
     }
 }
@@ -133,9 +134,10 @@ impl Bookmark {
         pair::encode_optional(&self.runs.0, self.runs.1.as_ref())
     }
 
-    /// The slide decides all view options but the lecture view.
+    /// The slide decides all view options but the lecture view and the rules.
     fn slide_fragment(&self, slide: &SlideMark) -> String {
-        let options = LinkOptions { lecture: self.options.lecture, ..LinkOptions::default() };
+        let LinkOptions { lecture, rules, .. } = self.options;
+        let options = LinkOptions { lecture, rules, ..LinkOptions::default() };
         format!("{}{}", slide.fragment, options.encode())
     }
 

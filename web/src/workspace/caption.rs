@@ -210,7 +210,9 @@ impl Captions<'_> {
     fn violation(&self, pane: &Pane) -> Option<Violation> {
         let runs = &self.session.runs;
         let frame = &pane.data.frame;
-        let report = if self.view.is_simple() {
+        // Whoever follows a link has not heard the captions before its moment.
+        let is_shared = pane.run.shared_us == Some(frame.position.at_us);
+        let report = if self.view.is_simple() && !is_shared {
             frame.told_violation()?
         } else {
             frame.reported.as_ref()?
@@ -226,6 +228,7 @@ impl Captions<'_> {
             slot: pane.slot,
             run: runs.comparison.is_some().then(|| runs.label(pane).into()),
             is_now: report.step == frame.position.step,
+            start_us: is_shared.then(|| self.deck.map_or(0, |deck| deck.slide().start_us)),
         })
     }
 }

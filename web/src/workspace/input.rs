@@ -47,6 +47,9 @@ impl Workspace {
             }
             RunAction::NewSeed => self.restart_with_new_seed(fx),
             RunAction::PreviousRun => self.reopen_previous(fx),
+            RunAction::WithRule => self.play_with_rule(fx),
+            RunAction::TryBug => self.try_bug_at_issue(fx),
+            RunAction::BugExample => self.open_bug_example(fx),
         }
     }
 
@@ -57,6 +60,7 @@ impl Workspace {
             RunIntent::System(name) => self.open_system(&name, fx),
             RunIntent::Settings(values) => self.restart(&Restart::Settings(values), fx),
             RunIntent::InjectBug(bug) => self.restart(&Restart::Bug(bug), fx),
+            RunIntent::TryBug(bug) => self.try_bug(bug, fx),
             RunIntent::Open(text) => self.open_text(&text, fx),
             RunIntent::RunCode => self.run_code(fx),
         }
@@ -114,6 +118,7 @@ impl Workspace {
             ViewAction::Metrics => view.focus_tab(Tab::Metrics, fx),
             ViewAction::Legend => view.focus_tab(Tab::Legend, fx),
             ViewAction::Why => view.explanation.toggle(session, fx),
+            ViewAction::Rules => view.toggle_rules(&session.runs.active, fx),
             ViewAction::Tree => session.runs.toggle_main_view(fx),
             ViewAction::Arrange => {
                 let next = view.next_arrangement(&session.runs.active);
@@ -154,6 +159,7 @@ impl Workspace {
             }
             ViewIntent::MainView(main_view) => session.runs.set_main_view(Some(main_view)),
             ViewIntent::Arrange(arrangement) => self.arrange(arrangement),
+            ViewIntent::Rule(title) => view.rules.choose(title, session),
             ViewIntent::ToggleNodeFilter => {
                 pane.data.filters_by_node ^= true;
                 fx.invalidate(Derived::Panels);

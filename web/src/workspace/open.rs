@@ -51,6 +51,7 @@ impl Workspace {
         self.playgrounds.leave(&self.session, run.origin);
         self.deck = None;
         self.edited_slide = None;
+        self.view.rules.pinned = None;
         self.view.adapt_to(&run);
         self.session.load(run, fx);
         fx.invalidate(Derived::Level);
@@ -105,13 +106,39 @@ impl Workspace {
             }
             Restart::ToggleClock => _ = self.reopen(saved, fx),
             Restart::Settings(_) | Restart::Bug(_) => {
+                let mut saved = saved;
+                let has_lost_captions = self.fit_captions(&mut saved);
                 if self.reopen(saved.clone(), fx) {
                     fx.push(Effect::CloseDialog);
+                    if has_lost_captions {
+                        fx.notify(
+                            "This run differs from the written one, so its captions stop there",
+                        );
+                    }
                 } else if let Some(error) = FieldError::find(self.pane().run.system, &saved) {
                     restart.report(error, &self.pane().data.settings, fx);
                 }
             }
         }
+    }
+
+    /// Leaves out the written captions that a changed run makes false. Returns whether there are any.
+    fn fit_captions(&self, changed: &mut SavedRun) -> bool {
+        let run = &self.pane().run;
+        // An author adjusts the settings and the captions in turns.
+        let is_own = matches!(run.origin, Origin::Page | Origin::File | Origin::EditedSlide);
+        if is_own || run.program().is_some() {
+            return false;
+        }
+        let mut written = run.without_interventions();
+        // Undoing the change must bring back the captions that it has removed.
+        let scenario = self.session.runs.scenario;
+        if let Some(scenario) = scenario.filter(|_| self.deck.is_none()) {
+            written = Runs::of_scenario(scenario).first;
+            let SavedRun { script, about, questions, expect, .. } = written.clone();
+            *changed = SavedRun { script, about, questions, expect, ..changed.clone() };
+        }
+        catalog::keep_true_captions(&written, changed)
     }
 
     pub(super) fn compare_with(&mut self, other: Option<SavedRun>, fx: &mut Effects) {
@@ -208,12 +235,17 @@ impl Workspace {
                 self.open_scenario(Runs { view, ..runs }, fx);
                 if let Some(number) = scenario.stop {
                     OpenDeck::seek(Moment::PausePoint(number), &mut self.session, fx);
+                    self.session.runs.active.run.shared_us = Some(self.session.at_us());
                 }
                 self.view.pin_arrangement(options.arrangement);
+                self.view.rules.is_open = options.rules;
                 self.view.is_lecture |= options.lecture;
             }
             LinkContent::Playground(name, experiment) => {
                 self.view.is_lecture |= options.lecture;
+                // The rules stay open from one playground to the next.
+                self.view.rules.is_open =
+                    options.rules || self.playground().is_some() && self.view.rules.is_open;
                 self.open_playground(name, fx).map_err(|cause| report(failure(cause), fx))?;
                 if options.arrangement.is_some() {
                     self.view.pin_arrangement(options.arrangement);
@@ -263,6 +295,7 @@ impl Workspace {
     pub(super) fn apply_link_options(&mut self, options: LinkOptions) {
         self.view.is_lecture |= options.lecture;
         self.view.pin_arrangement(options.arrangement);
+        self.view.rules.is_open = options.rules;
         self.session.runs.suggest_main_view(options.main_view.map(Into::into));
     }
 }

@@ -223,6 +223,7 @@ impl Linker<'_> {
         LinkOptions {
             main_view: main_view.filter(|view| *view != own.view),
             arrangement: self.view.custom_arrangement(self.pane),
+            rules: self.view.rules.is_open,
             ..LinkOptions::default()
         }
     }

@@ -1,13 +1,16 @@
-//! The code of a slide: whether it is shown, the way to the workbench, and the way back.
+//! The code of a slide or the rules of a system: whether they are shown, and for code the way to the
+//! workbench and back.
 
 use catalog::{decks, slide_checks};
 use playback::{OpensAt, Seek};
 use publish::listing::Excerpt;
 use run_format::Program;
 use run_format::deck::ShownCode;
-use view_model::{SourceKind, SourceLine};
+use view_model::{CodeLine, SourceKind, SourceLine};
 
 use super::{HistoryEntry, Workspace};
+use crate::features::rules::has_rules;
+use crate::features::rules::view::Withheld;
 use crate::pane::run::Origin;
 use crate::ui::effect::{Effect, Effects};
 
@@ -33,6 +36,40 @@ impl Workspace {
         self.has_slide_program()
             && !self.environment.is_embedded()
             && self.deck.as_ref().is_some_and(|deck| deck.own_code().is_none())
+    }
+
+    /// Whether the run on screen has rules, which the user can open.
+    pub(crate) fn offers_rules(&self) -> bool {
+        has_rules(self.pane()) && !self.is_card() && !self.is_home
+    }
+
+    pub(crate) fn shows_rules(&self) -> bool {
+        self.view.rules.is_open && self.offers_rules()
+    }
+
+    /// The lines that the injected bug changes, where they stand above the picture. A lesson, a
+    /// playground and a comparison need the room, and name the bug in their own way.
+    pub(crate) fn changed_lines(&self) -> &[CodeLine] {
+        let pane = self.pane();
+        let has_room = self.deck.is_none()
+            && self.playground().is_none()
+            && self.session.runs.comparison.is_none();
+        if has_room && pane.data.frame.bug.is_some() && !pane.data.frame.is_bug_hidden {
+            pane.run.changed_lines()
+        } else {
+            &[]
+        }
+    }
+
+    /// Why the rules would give something away, if they would.
+    pub(crate) fn withheld_rules(&self) -> Option<Withheld> {
+        if self.quiz().is_asking() {
+            Some(Withheld::Question)
+        } else if self.pane().run.simulation.script().hides_bug() {
+            Some(Withheld::Bug)
+        } else {
+            None
+        }
     }
 
     /// The run behind a title card belongs to another slide.

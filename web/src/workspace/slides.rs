@@ -88,6 +88,11 @@ impl Workspace {
         if options.arrangement.is_some() {
             self.view.pin_arrangement(options.arrangement);
         }
+        // The figure of an article is at the stop that its reader has stepped to.
+        if linked.place.stop.is_some() && !self.environment.is_embedded() {
+            self.session.runs.active.run.shared_us = Some(self.session.at_us());
+        }
+        self.view.rules.is_open |= options.rules;
         if let Some(view) = options.main_view {
             self.session.runs.suggest_main_view(Some(view.into()));
         }
@@ -205,7 +210,8 @@ impl Workspace {
             None => Content::Run(Box::new(runs)),
         };
         let view = self.view.custom_arrangement(self.pane());
-        let mut slide = Slide { view, table: self.shown_table(), ..content.into() };
+        let code = self.shows_rules().then_some(ShownCode::Running);
+        let mut slide = Slide { view, table: self.shown_table(), code, ..content.into() };
         let is_built_in = match &self.deck {
             Some(deck) => deck.is_built_in(),
             // The script of an edited slide has its marks already.

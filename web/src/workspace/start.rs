@@ -120,6 +120,7 @@ impl Workspace {
         let mut view = ViewState::new(environment.is_narrow);
         view.adapt_to(&run);
         view.pin_arrangement(options.arrangement);
+        view.rules.is_open = options.rules;
         view.is_lecture = options.lecture || launch.is_lecture;
         let mut session = Session::new(
             Pane::new(Slot::First, run, options.main_view.map(Into::into), STAGE_SIZE),

@@ -22,7 +22,9 @@ mod seeds;
 mod settings;
 pub mod slide_checks;
 mod systems;
+mod true_captions;
 pub mod user_node;
+mod with_rule;
 
 pub use config_file::ReadError;
 pub use counterpart::{Counterpart, counterpart, names_message, without_target};
@@ -33,10 +35,12 @@ use playback::Simulation;
 use run_format::SavedRun;
 use scene::Window;
 pub use seeds::{MetricSpread, Seeds, SeedsRequest};
-pub use settings::{change_setting, size_key};
+pub use settings::{change_setting, remove_bug, size_key};
 use system_api::{Scenario, SystemEntry};
 pub use systems::{DEFAULT_SYSTEM, LISTINGS, Listing, SYSTEMS, loaded_systems};
+pub use true_captions::keep_true_captions;
 use view_model::Metrics;
+pub use with_rule::{acting_rule, removed_bug, with_rule};
 
 /// The system with this name or title, however it is spelled: `multipaxos`, `Multi-Paxos`.
 pub fn listing(name: &str) -> Option<&'static Listing> {

@@ -44,7 +44,7 @@ pub struct ModelCheckProgress {
     /// The average rate since the start.
     pub states_per_second: u64,
     /// The number of expected violations that the search has passed over, and the first of them.
-    pub expected: Option<(u64, ViolatingRun)>,
+    pub expected: Option<(u64, Box<ViolatingRun>)>,
     /// `None` while the check is running.
     pub verdict: Option<Verdict>,
 }
@@ -135,7 +135,8 @@ impl ModelCheck {
             }
         });
         let expected = self.0.expected_violations();
-        let expected = expected.map(|expected| (expected.count, ViolatingRun::of(&expected.first)));
+        let expected =
+            expected.map(|expected| (expected.count, Box::new(ViolatingRun::of(&expected.first))));
         let states_per_second = states * 1_000 / elapsed_ms().max(1);
         ModelCheckProgress { states, frontier, depth, states_per_second, expected, verdict }
     }

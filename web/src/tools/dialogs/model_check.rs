@@ -111,7 +111,8 @@ impl ModelCheckState {
     pub(crate) fn open_counterexample(&self, workspace: &mut Workspace, fx: &mut Effects) {
         let Self::Started { progress: Some(progress), .. } = self else { return };
         let counterexample = match (&progress.verdict, &progress.expected) {
-            (Some(Verdict::Violated(found)), _) | (_, Some((_, found))) => found,
+            (Some(Verdict::Violated(found)), _) => found,
+            (_, Some((_, expected))) => expected,
             _ => return,
         };
         let result = Run::open(counterexample.run(workspace.pane().run.system.name), Origin::Page)

@@ -21,6 +21,8 @@ pub(crate) enum PlaybackAction {
 pub(crate) enum PlaybackIntent {
     /// Seeks to a time in microseconds.
     Seek(u64),
+    /// The same, and plays on from there.
+    PlayFrom(u64),
     /// Seeks to just after a step.
     AfterStep(u64),
     /// Plays until an event happens.

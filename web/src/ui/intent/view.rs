@@ -19,6 +19,7 @@ pub(crate) enum ViewAction {
     Metrics,
     Legend,
     Why,
+    Rules,
     Tree,
     Arrange,
     Lecture,
@@ -46,6 +47,8 @@ pub(crate) enum ViewIntent {
     MainView(MainView),
     /// Shows the cluster, the sequence diagram or both.
     Arrange(Arrangement),
+    /// Turns to the rule with this title.
+    Rule(&'static str),
     /// Limits the event log to the selected node, or removes that limit.
     ToggleNodeFilter,
     /// Swaps what dragging does with and without Shift.

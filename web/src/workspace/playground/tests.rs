@@ -7,6 +7,7 @@ mod going_back;
 mod headlines;
 mod lecture_events;
 mod raft;
+mod rules;
 mod show;
 mod status;
 mod visitor;

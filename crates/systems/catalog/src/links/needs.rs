@@ -46,21 +46,19 @@ impl Link {
     /// Whether the page needs its part `tools`, which has the retired slides and recognises the
     /// configuration file of a server.
     pub fn needs_tools(&self) -> bool {
-        match &self.content {
-            LinkContent::Unreadable(text) => text.file.is_some(),
-            LinkContent::Deck(deck) => match (&deck.source, deck.place.slide_id()) {
-                (Ok(DeckSource::BuiltIn(built_in)), Some(id)) => built_in.has_retired(id),
-                _ => false,
-            },
-            _ => false,
+        if let LinkContent::Deck(deck) = &self.content
+            && let Ok(DeckSource::BuiltIn(built_in)) = deck.source
+        {
+            return deck.place.slide_id().is_some_and(|id| built_in.has_retired(id));
         }
+        matches!(&self.content, LinkContent::Unreadable(text) if text.file.is_some())
     }
 
     /// Whether the page needs its part `controls` to show this. Only a single run that follows its
     /// script, in the picture of the cluster, does without.
     pub fn needs_controls(&self) -> bool {
         let has_diagram = self.options.arrangement.is_some_and(|it| it != Arrangement::Cluster);
-        if has_diagram || self.options.lecture || self.options.playground {
+        if has_diagram || self.options.rules || self.options.lecture || self.options.playground {
             return true;
         }
         match &self.content {

@@ -6,9 +6,11 @@ use system_api::ThumbnailView;
 const LECTURE: &str = "&lecture=on";
 const PAUSES: &str = "&pauses=on";
 const PLAYGROUND: &str = "&playground=on";
+const RULES: &str = "&rules=on";
 
 /// How a link asks for its run to be shown. `None` and `false` keep the default.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a parameter of its own")]
 pub struct LinkOptions {
     /// For a system with a tree, whether the tree or the cluster is shown.
     pub main_view: Option<ThumbnailView>,
@@ -20,6 +22,8 @@ pub struct LinkOptions {
     pub lecture: bool,
     /// Whether the run opens as a playground.
     pub playground: bool,
+    /// Whether the rules are shown beside the picture.
+    pub rules: bool,
 }
 
 impl LinkOptions {
@@ -34,14 +38,16 @@ impl LinkOptions {
             pauses: link.contains(PAUSES),
             lecture: link.contains(LECTURE),
             playground: link.contains(PLAYGROUND),
+            rules: link.contains(RULES),
         }
     }
 
     /// One query parameter for each option, which is empty for the default.
-    pub fn parts(self) -> [&'static str; 5] {
+    pub fn parts(self) -> [&'static str; 6] {
         [
             self.main_view.map_or("", main_view_part),
             self.arrangement.map_or("", arrangement_part),
+            if self.rules { RULES } else { "" },
             if self.pauses { PAUSES } else { "" },
             if self.playground { PLAYGROUND } else { "" },
             if self.lecture { LECTURE } else { "" },

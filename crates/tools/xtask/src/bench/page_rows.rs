@@ -55,6 +55,8 @@ pub(super) const ROWS: &[Row] = &[
     frame("frame: cluster and diagram", &["frames.mjs", "both"]),
     frame("frame: 25 servers in JavaScript", &["frames.mjs", "gossip"]),
     frame("frame: Raft under chaos", &["frames.mjs", "play-raft"]),
+    frame("frame: Raft under chaos, with Rules", &["frames.mjs", "play-raft-rules"]),
+    frame("frame: Raft under chaos, with Both", &["frames.mjs", "play-raft-both"]),
     frame("frame: Raft under chaos, 9 servers", &["frames.mjs", "play-raft-9"]),
     frame("frame: ZooKeeper under chaos", &["frames.mjs", "play-zookeeper"]),
     frame("frame: ZooKeeper under chaos, 9 servers", &["frames.mjs", "play-zookeeper-9"]),

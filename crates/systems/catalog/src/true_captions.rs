@@ -1,0 +1,65 @@
+//! Ends the written captions of a run where a changed setting makes it differ from the run that they
+//! were written for.
+
+use playback::OpensAt;
+use run_format::solution::reveal_point;
+use run_format::{Action, Presentation, SavedRun};
+use scene::Window;
+use view_model::ActionStatus;
+
+use crate::decks::seek_time;
+
+/// Removes the captions, questions and stops of `changed` that are not about what `written` does at
+/// that moment. Both runs must have the same script. Returns whether it has removed any.
+pub fn keep_true_captions(written: &SavedRun, changed: &mut SavedRun) -> bool {
+    if !written.script.iter().any(has_words) {
+        return false;
+    }
+    let (Ok(mut before), Ok(mut after)) = (crate::open(written), crate::open(changed)) else {
+        return false;
+    };
+    // Opening a run gives each command an action of its own, as the statuses have it.
+    let mut script = after.save(OpensAt::Start).script;
+    let mut whole = crate::open_valid(written);
+    seek_time(&mut whole, written.length_us());
+    let statuses = whole.frame(Window::default()).script;
+    let time_of = |index: usize| {
+        let ActionStatus::Done(at_us) = statuses.get(index)?.state else { return None };
+        Some(at_us)
+    };
+
+    let told = (0..script.len()).filter(|index| has_words(&script[*index]));
+    let mut times: Vec<u64> = told.filter_map(time_of).collect();
+    times.sort_unstable();
+    let first_difference = times.into_iter().find(|at_us| {
+        // A caption comes after the steps of its instant.
+        seek_time(&mut before, at_us + 1);
+        seek_time(&mut after, at_us + 1);
+        before.position().digest != after.position().digest
+    });
+    let Some(differs_us) = first_difference else { return false };
+
+    let is_true = |index: usize| time_of(index).is_some_and(|at_us| at_us < differs_us);
+    let is_kept = |index: usize| match script[index].question.as_str() {
+        "" => is_true(index),
+        // An answer is about what follows its question.
+        _ => is_true(index) && reveal_point(&script, index).is_none_or(is_true),
+    };
+    let removed: Vec<usize> = (0..script.len()).filter(|index| !is_kept(*index)).collect();
+    for index in removed {
+        let action = &mut script[index];
+        // It stays, because the conditions below wait for it. Any detail may matter from here on.
+        let presentation = Presentation { focus: None, hide: Some(Vec::new()) };
+        let silent = Action::new(action.trigger.clone(), &action.statement, "");
+        *action = Action { presentation, ..silent };
+    }
+    changed.script = script;
+    changed.about.clear();
+    changed.questions.clear();
+    changed.expect = None;
+    true
+}
+
+fn has_words(action: &Action) -> bool {
+    !action.caption.is_empty() || !action.question.is_empty()
+}
