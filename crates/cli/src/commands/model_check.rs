@@ -310,11 +310,11 @@ fn write_missed_bug(entry: &SystemEntry, bug: &Bug, out: &mut dyn Write) -> io::
     if let Some(example) = catalog::bug_example(entry, bug) {
         writeln!(out, "Its example shows it: synod run {}", example.slug)?;
     }
-    writeln!(
-        out,
-        "Fuzzing finds it: synod fuzz {} --bug {} --seeds 0..20000\n",
-        entry.name, bug.name
-    )
+    if !bug.found_by_model_check {
+        let command = format!("synod fuzz {} --bug {} --seeds 0..20000", entry.name, bug.name);
+        writeln!(out, "Fuzzing finds it: {command}")?;
+    }
+    writeln!(out)
 }
 
 fn write_expected(

@@ -164,18 +164,22 @@ fn run_deck(
     Ok(u8::from(0 < deck_report.failed()))
 }
 
+fn require_history(entry: &system_api::SystemEntry, saved: &SavedRun) -> Result<(), Failure> {
+    if !entry.has_history {
+        let reason = "its client guarantees are checked as invariants during the run";
+        let message = format!("Histories are not supported for {}: {reason}", entry.title);
+        return Err(Failure::Input(message));
+    }
+    node::require_history(saved)
+}
+
 fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
     let end = apply_overrides(&mut saved, &options.common);
     let format =
         options.metrics.as_deref().map(MetricsFormat::of).transpose().map_err(Failure::Input)?;
     let entry = catalog::find(&saved.system).expect("the run has been validated");
-    if options.history.is_some() && !entry.has_history {
-        let reason = "its client guarantees are checked as invariants during the run";
-        let message = format!("Histories are not supported for {}: {reason}", entry.title);
-        return Err(Failure::Input(message));
-    }
     if options.history.is_some() {
-        node::require_history(&saved)?;
+        require_history(entry, &saved)?;
     }
     let trace = options.trace.as_deref().map(create).transpose()?;
     let history = options.history.as_deref().map(create).transpose()?;

@@ -336,9 +336,8 @@ impl Settings {
 
     /// The bugs that can be injected.
     pub(crate) fn bugs(&self) -> &'static [Bug] {
-        let bugs = self.specs.iter().find_map(|spec| match spec.values {
-            SettingValues::Bug(bugs) => Some(bugs),
-            _ => None,
+        let bugs = self.specs.iter().find_map(|spec| {
+            if let SettingValues::Bug(bugs) = spec.values { Some(bugs) } else { None }
         });
         bugs.unwrap_or_default()
     }

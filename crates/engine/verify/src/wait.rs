@@ -73,11 +73,13 @@ fn has_sent<S: SystemUnderTest>(
     to: NodeId,
     kind: &str,
 ) -> bool {
-    events.iter().any(|event| match event {
-        Event::Sent(id) if id.from() == from && id.to() == to => world
-            .packet(*id)
-            .is_some_and(|packet| S::kind(&packet.message).eq_ignore_ascii_case(kind)),
-        _ => false,
+    events.iter().any(|event| {
+        let Event::Sent(id) = *event else { return false };
+        id.from() == from
+            && id.to() == to
+            && world
+                .packet(id)
+                .is_some_and(|sent| S::kind(&sent.message).eq_ignore_ascii_case(kind))
     })
 }
 

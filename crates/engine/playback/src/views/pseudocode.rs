@@ -50,11 +50,9 @@ pub(crate) fn last_step_of(timeline: &Timeline, node: NodeId) -> Option<u64> {
     let playhead = timeline.playhead();
     let world = playhead.world();
     let mut past = playhead.log.newest_first().filter(|logged| logged.step <= world.steps());
-    let last = past.find(|logged| match logged.kind {
-        EventKind::Note(writer, note) if writer == node => {
-            note_text(world, node, note).weight != Weight::Silent
-        }
-        _ => false,
+    let last = past.find(|logged| {
+        let EventKind::Note(writer, note) = logged.kind else { return false };
+        writer == node && note_text(world, node, note).weight != Weight::Silent
     });
     last.map(|logged| logged.step)
 }

@@ -41,7 +41,8 @@ pub(super) fn read(
         if reading.is_err() || servers == Some(rows.len().to_string()) {
             let value = stored_value(&rows);
             let is_wrapped = text.as_deref().is_some_and(|text| text.trim().contains('\n'));
-            let remark = doubt_about_stored(notation, &rows, is_wrapped);
+            let remark =
+                if is_wrapped { Some(wrapped_list()) } else { doubt_about_stored(notation, &rows) };
             let warning = remark.map(|remark| warning(remark, &collapse_spaces(&value)));
             return Ok((value, warning));
         }
@@ -53,14 +54,15 @@ pub(super) fn read(
 }
 
 /// What is doubtful about a text whose servers are separated by its commas alone.
-fn doubt_about_stored(notation: Notation, rows: &[&str], is_wrapped: bool) -> Option<Remark> {
-    let message = if is_wrapped {
-        "Is this one list on several lines? Separate the servers by lines or by commas alone"
-            .to_owned()
-    } else {
-        notation.read(&notation.write(rows)).ok()?.doubt?.remark.message
-    };
+fn doubt_about_stored(notation: Notation, rows: &[&str]) -> Option<Remark> {
+    let message = notation.read(&notation.write(rows)).ok()?.doubt?.remark.message;
     Some(Remark { line: 0, message })
+}
+
+fn wrapped_list() -> Remark {
+    let message =
+        "Is this one list on several lines? Separate the servers by lines or by commas alone";
+    Remark { line: 0, message: message.to_owned() }
 }
 
 /// An item of the list: a text, or a list of terms.

@@ -152,7 +152,7 @@ impl Table {
         let next = self.cells.len();
         let joint =
             rng.choose(["-S", "-", "–S", " - S", "..", " to S", " and ", ", S", "/", " & S"]);
-        self.cells[next - 1][0] += &format!("{joint}{next}");
+        self.cells[next - 1][0].extend([joint, &next.to_string()]);
         let meaning = self.meaning.as_mut().unwrap();
         meaning.push(meaning[meaning.len() - 1].clone());
     }

@@ -54,7 +54,7 @@ fn client_wait(world: &World<Cluster>, id: NodeId, client: &Client) -> Option<Wa
         Requirement::any("The lock on the master", [client.master()], COMMAND)
     };
     let question = format!("Why does {} not hold the lock?", world.display_name(id));
-    let obstacle = |server| lock_obstacle(world, id, server, is_waiting);
+    let obstacle = |server| lock_obstacle(world, id, server, client.phase());
     let mut wait = Wait::new(question, requirement.with_obstacles(&obstacle));
     wait.requirements.extend(missing_replicas(world, client.master()));
     if config.deployment == Deployment::Sentinel
@@ -86,7 +86,7 @@ fn lock_obstacle(
     world: &World<Cluster>,
     client: NodeId,
     server: NodeId,
-    is_waiting: bool,
+    phase: Phase,
 ) -> Option<String> {
     if world.server(server)?.is_in_restart_delay() {
         return Some("waits out its restart delay".to_owned());
@@ -104,7 +104,7 @@ fn lock_obstacle(
             return Some(format!("has granted the lock to {writer}"));
         }
     }
-    if !is_waiting || outage(world, server, only(client)).is_some() {
+    if phase != Phase::Waiting || outage(world, server, only(client)).is_some() {
         return None;
     }
     // Between two attempts the last reply is out of date, and may be that to a release.

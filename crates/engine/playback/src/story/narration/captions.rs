@@ -192,7 +192,8 @@ impl<'a> Captions<'a> {
             return headlines.at(world.steps()).map(|headline| headline.step);
         }
         let first = self.script.previous_pause_point().map_or(0, |previous| previous.step) + 1;
-        let past = self.playhead.log.newest_first().skip_while(|logged| world.steps() < logged.step);
+        let past =
+            self.playhead.log.newest_first().skip_while(|logged| world.steps() < logged.step);
         let mut last_routine = None;
         for logged in past.take_while(|logged| first <= logged.step).take(EVENTS_MAX) {
             let is_now = logged.at == self.playhead.at;
@@ -204,7 +205,10 @@ impl<'a> Captions<'a> {
                     Weight::Silent => {}
                 },
                 EventKind::Action(_) if is_now => return Some(logged.step),
-                _ => {}
+                EventKind::Action(_)
+                | EventKind::Ignored(_)
+                | EventKind::Lost(..)
+                | EventKind::Violation(_) => {}
             }
         }
         last_routine
