@@ -47,6 +47,15 @@ test("on a laptop each of Raft's rules is whole, in large type, beside the logs;
   await page.done();
 });
 
+test("the cluster of the home page leads to the examples too", async () => {
+  const page = await synod.openPage({ home: true, size: LAPTOP, isSimple: true });
+  await page.click('.handle[aria-label^="s2,"]');
+  await page.click("#do-algorithm");
+  await page.getByRole("radio", { name: "Voting" }).check();
+  await page.locator(".rule-lines li", { hasText: "up to date" }).getByRole("link").first().waitFor();
+  await page.done();
+});
+
 test("on a phone the rules are below the picture", async () => {
   const page = await synod.openPage({ hash: "scenario=first-election&rules=on", size: SIZES.phone, theme: "dark", isSimple: true });
   await page.waitForSelector(".rule-lines");

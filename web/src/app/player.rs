@@ -93,6 +93,7 @@ impl App {
                 diagnosis={stall.map(|text| diagnosis(&text, intent))}
                 hint={self.hint()}
                 rules_button={self.code_button()}
+                shows_rules={self.workspace.shows_rules()}
                 intent={intent.clone()}
             >
                 { self.way_to_header() }

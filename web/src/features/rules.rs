@@ -71,8 +71,11 @@ impl RulesPanel {
     }
 
     pub(crate) fn choose(&mut self, title: &'static str, session: &Session) {
-        self.chosen = Some(title);
-        self.fill(&session.runs.active);
+        // The click may arrive after the run has been replaced by one without rules.
+        if has_rules(&session.runs.active) {
+            self.chosen = Some(title);
+            self.fill(&session.runs.active);
+        }
     }
 
     /// Follows the caption, the single steps and the selection.

@@ -5,7 +5,7 @@
 
 use catalog::decks::{self, Runs};
 use playback::{OpensAt, Seek, Simulation};
-use run_format::deck::{Content, Slide, Table};
+use run_format::deck::{Content, ShownCode, Slide, Table};
 use run_format::{Arrangement, SavedRun};
 use serde::{Deserialize, Serialize};
 
@@ -71,6 +71,7 @@ pub(crate) struct SlideRuns {
     pub(crate) runs: (SavedRun, Option<SavedRun>),
     pub(crate) view: Option<Arrangement>,
     pub(crate) table: Option<Table>,
+    pub(crate) shows_rules: bool,
 }
 
 impl SlideRuns {
@@ -78,16 +79,18 @@ impl SlideRuns {
         (first, second): (SavedRun, Option<SavedRun>),
         view: Option<Arrangement>,
         table: Option<Table>,
+        shows_rules: bool,
     ) -> Self {
         // Playing a run adds digests, and is no edit.
         let unplayed = |run| SavedRun { digests: Vec::new(), ..run };
-        Self { runs: (unplayed(first), second.map(unplayed)), view, table }
+        Self { runs: (unplayed(first), second.map(unplayed)), view, table, shows_rules }
     }
 
     /// `None` for a title card, and for a slide that does not open.
     pub(crate) fn of(slide: &Slide) -> Option<Self> {
         let Runs { first, second, .. } = runs_with_heading(slide).ok()??;
-        Some(Self::new((first, second), slide.view, slide.table))
+        let shows_rules = shown_rules(slide, &first).is_some();
+        Some(Self::new((first, second), slide.view, slide.table, shows_rules))
     }
 }
 
@@ -124,7 +127,7 @@ impl Workspace {
     /// What is on screen, to be compared with a slide.
     pub(crate) fn slide_runs(&self) -> SlideRuns {
         let runs = self.session.save(OpensAt::Start);
-        SlideRuns::new(runs, self.view.chosen_arrangement(), self.shown_table())
+        SlideRuns::new(runs, self.view.chosen_arrangement(), self.shown_table(), self.shows_rules())
     }
 
     /// Replaces what is open by the runs of a slide, paused at this time. Returns whether it did.
@@ -133,8 +136,10 @@ impl Workspace {
         else {
             return false;
         };
+        let rules = shown_rules(slide, &first);
         let Some(run) = fx.report(Run::open(first, Origin::EditedSlide)) else { return false };
         self.load(run, fx);
+        self.view.rules.set_for_slide(rules);
         self.view.pin_arrangement(slide.view);
         self.session.runs.suggest_main_view(Some(view.into()));
         if let Some(second) = second {
@@ -212,6 +217,11 @@ fn seek_recorded_moment(simulation: &mut Simulation, at_us: u64) {
         Some(&index) => decks::seek_action(simulation, index, at_us),
         None => decks::seek_time(simulation, at_us),
     }
+}
+
+/// What a slide shows of the rules. If its run has a program, the same field is about that code.
+fn shown_rules<'a>(slide: &'a Slide, run: &SavedRun) -> Option<&'a ShownCode> {
+    slide.code.as_ref().filter(|code| **code != ShownCode::None && run.program.is_none())
 }
 
 /// The runs of a slide, under the title that the slide gives them.

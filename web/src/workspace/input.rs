@@ -109,6 +109,7 @@ impl Workspace {
     }
 
     pub(crate) fn perform_view_action(&mut self, action: ViewAction, fx: &mut Effects) {
+        let offers_rules = self.offers_rules();
         let Self { session, view, .. } = self;
         match action {
             ViewAction::Details => view.toggle_drawer(fx),
@@ -118,7 +119,8 @@ impl Workspace {
             ViewAction::Metrics => view.focus_tab(Tab::Metrics, fx),
             ViewAction::Legend => view.focus_tab(Tab::Legend, fx),
             ViewAction::Why => view.explanation.toggle(session, fx),
-            ViewAction::Rules => view.toggle_rules(&session.runs.active, fx),
+            ViewAction::Rules if offers_rules => view.toggle_rules(&session.runs.active, fx),
+            ViewAction::Rules => fx.notify("Only a run of a built-in system has rules to show"),
             ViewAction::Tree => session.runs.toggle_main_view(fx),
             ViewAction::Arrange => {
                 let next = view.next_arrangement(&session.runs.active);

@@ -127,14 +127,15 @@ impl Workspace {
         let run = &self.pane().run;
         // An author adjusts the settings and the captions in turns.
         let is_own = matches!(run.origin, Origin::Page | Origin::File | Origin::EditedSlide);
-        if is_own || run.program().is_some() {
+        if is_own || self.presents_own_talk() || run.program().is_some() {
             return false;
         }
         let mut written = run.without_interventions();
         // Undoing the change must bring back the captions that it has removed.
-        let scenario = self.session.runs.scenario;
-        if let Some(scenario) = scenario.filter(|_| self.deck.is_none()) {
-            written = Runs::of_scenario(scenario).first;
+        let scenario = self.session.runs.scenario.filter(|_| self.deck.is_none());
+        let built_in = scenario.map(|scenario| Runs::of_scenario(scenario).first);
+        if let Some(built_in) = built_in.filter(|built_in| has_words_of(&written, built_in)) {
+            written = built_in;
             let SavedRun { script, about, questions, expect, .. } = written.clone();
             *changed = SavedRun { script, about, questions, expect, ..changed.clone() };
         }
@@ -298,6 +299,15 @@ impl Workspace {
         self.view.rules.is_open = options.rules;
         self.session.runs.suggest_main_view(options.main_view.map(Into::into));
     }
+}
+
+/// Whether all captions and questions of a run are those of the original, and none is reworded.
+fn has_words_of(run: &SavedRun, original: &SavedRun) -> bool {
+    let is_original = |text: &String| {
+        text.is_empty()
+            || original.script.iter().any(|own| own.caption == *text || own.question == *text)
+    };
+    run.script.iter().all(|action| is_original(&action.caption) && is_original(&action.question))
 }
 
 /// Shows the error as a notice, and returns its message.

@@ -43,6 +43,10 @@ impl Restart {
                 for (key, value) in bug.iter().flat_map(|bug| bug.needs) {
                     change_setting(&mut saved, key, value)?;
                 }
+                // The title of "The same, with the rule" says that there is no bug.
+                if bug.is_some() && catalog::removed_bug(run.system, &saved).is_some() {
+                    saved.title.clear();
+                }
                 let name = bug.map_or("none", |bug| bug.name);
                 change_setting(&mut saved, run_format::BUG_KEY, name)?;
             }

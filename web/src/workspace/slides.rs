@@ -210,7 +210,8 @@ impl Workspace {
             None => Content::Run(Box::new(runs)),
         };
         let view = self.view.custom_arrangement(self.pane());
-        let code = self.shows_rules().then_some(ShownCode::Running);
+        let rule = self.view.rules.pinned.clone().map_or(ShownCode::Running, ShownCode::Function);
+        let code = self.shows_rules().then_some(rule);
         let mut slide = Slide { view, table: self.shown_table(), code, ..content.into() };
         let is_built_in = match &self.deck {
             Some(deck) => deck.is_built_in(),

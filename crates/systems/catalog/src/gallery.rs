@@ -73,6 +73,8 @@ pub fn gallery(entry: &SystemEntry) -> Vec<Card> {
 
 /// The first scenario of a system in which this bug is injected.
 pub fn bug_example(entry: &SystemEntry, bug: &Bug) -> Option<&'static Scenario> {
+    // A run that began on the home page has the entry without scenarios.
+    let entry = crate::find(entry.name)?;
     // The text search avoids parsing every file.
     let mut candidates = entry.scenarios.iter().filter(|scenario| scenario.toml.contains(bug.name));
     candidates.find(|scenario| card(scenario).bug == Some(bug))

@@ -5,9 +5,9 @@ use playback::OpensAt;
 use run_format::solution::reveal_point;
 use run_format::{Action, Presentation, SavedRun};
 use scene::Window;
-use view_model::ActionStatus;
 
 use crate::decks::seek_time;
+use crate::with_rule::{done_us, played};
 
 /// Removes the captions, questions and stops of `changed` that are not about what `written` does at
 /// that moment. Both runs must have the same script. Returns whether it has removed any.
@@ -15,18 +15,15 @@ pub fn keep_true_captions(written: &SavedRun, changed: &mut SavedRun) -> bool {
     if !written.script.iter().any(has_words) {
         return false;
     }
-    let (Ok(mut before), Ok(mut after)) = (crate::open(written), crate::open(changed)) else {
+    let (Ok(mut before), Ok(mut after), Ok(whole)) =
+        (crate::open(written), crate::open(changed), played(written))
+    else {
         return false;
     };
     // Opening a run gives each command an action of its own, as the statuses have it.
     let mut script = after.save(OpensAt::Start).script;
-    let mut whole = crate::open_valid(written);
-    seek_time(&mut whole, written.length_us());
     let statuses = whole.frame(Window::default()).script;
-    let time_of = |index: usize| {
-        let ActionStatus::Done(at_us) = statuses.get(index)?.state else { return None };
-        Some(at_us)
-    };
+    let time_of = |index: usize| done_us(statuses.get(index)?);
 
     let told = (0..script.len()).filter(|index| has_words(&script[*index]));
     let mut times: Vec<u64> = told.filter_map(time_of).collect();

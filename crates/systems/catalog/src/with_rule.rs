@@ -84,7 +84,8 @@ fn title(bug: &Bug) -> String {
     format!("Without the bug “{}”", bug.label)
 }
 
-fn played(run: &SavedRun) -> Result<Simulation, String> {
+/// The run at its end.
+pub(crate) fn played(run: &SavedRun) -> Result<Simulation, String> {
     let mut simulation = crate::open(run)?;
     seek_time(&mut simulation, run.length_us());
     Ok(simulation)
@@ -165,7 +166,8 @@ fn first_caption_us(script: &[ScriptAction]) -> u64 {
     told.filter_map(done_us).min().unwrap_or(0)
 }
 
-const fn done_us(action: &ScriptAction) -> Option<u64> {
+/// When an action has happened, if it has.
+pub(crate) const fn done_us(action: &ScriptAction) -> Option<u64> {
     if let ActionStatus::Done(at_us) = action.state { Some(at_us) } else { None }
 }
 

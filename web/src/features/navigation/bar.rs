@@ -23,6 +23,8 @@ pub(crate) struct BarProps {
     pub(crate) hint: Html,
     /// The button that shows and hides the rules.
     pub(crate) rules_button: Html,
+    /// Whether they are open. The button that closes them then stays beside other offers.
+    pub(crate) shows_rules: bool,
     /// What a player without a header has in its place.
     pub(crate) children: Html,
     pub(crate) intent: Callback<Intent>,
@@ -30,7 +32,16 @@ pub(crate) struct BarProps {
 
 #[function_component]
 pub(crate) fn Bar(props: &BarProps) -> Html {
-    let BarProps { navigation, choice, diagnosis, hint, rules_button, children, intent } = props;
+    let BarProps {
+        navigation,
+        choice,
+        diagnosis,
+        hint,
+        rules_button,
+        shows_rules,
+        children,
+        intent,
+    } = props;
     let offers = match (choice, side_buttons(navigation, intent), diagnosis) {
         // An example may end on the answer to a question, whose choices stay.
         (Some(choice), buttons, _) if navigation.ends_example() => {
@@ -41,7 +52,9 @@ pub(crate) fn Bar(props: &BarProps) -> Html {
             html! { <>{ buttons }{ rules_button.clone() }</> }
         }
         (None, None, None) => hint.clone(),
-        (None, buttons, diagnosis) => html! { <>{ buttons }{ diagnosis.clone() }</> },
+        (None, buttons, diagnosis) => html! {
+            <>{ buttons }if *shows_rules { { rules_button.clone() } }{ diagnosis.clone() }</>
+        },
     };
     let main = navigation.main;
     let (back, play) = (PlaybackAction::PreviousPausePoint, PlaybackAction::PlayPause);

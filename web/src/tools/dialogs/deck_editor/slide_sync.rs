@@ -7,7 +7,7 @@
 use catalog::decks::slider::SliderRuns;
 use catalog::decks::stops::{record, record_free_run};
 use playback::{OpensAt, Seek};
-use run_format::deck::{Content, Deck, Slide};
+use run_format::deck::{Content, Deck, ShownCode, Slide};
 
 use super::draft::Revision;
 use super::{DeckDraft, losses};
@@ -199,6 +199,10 @@ impl<S: Store> DeckDraft<S> {
             // Its start, its lane and its highlights were chosen for the other run.
             let Slide { id, content, view, table, notes, prose, conclusion, .. } = slide;
             slide = Slide { id, view, table, notes, prose, conclusion, ..content.into() };
+        }
+        // A slide that names its rule keeps that for as long as the rules stay open.
+        if shown.shows_rules != before.shows_rules || shown.shows_rules && slide.code.is_none() {
+            slide.code = shown.shows_rules.then_some(ShownCode::Running);
         }
         if SliderRuns::of(&slide).is_err() {
             slide.slider = None;

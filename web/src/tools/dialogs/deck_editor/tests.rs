@@ -5,14 +5,14 @@ mod recording_tests;
 use catalog::links::{Link, LinkContent};
 use playback::Seek;
 use run_format::Authorship;
-use run_format::deck::{Content, Deck};
+use run_format::deck::{Content, Deck, ShownCode};
 
 use super::DeckDraft;
 use super::stop_row::StopRow;
 use crate::test_support::{MemoryStore, install_engine, last_notice, workspace};
 use crate::tools::dialogs::editor::EditorState;
 use crate::ui::effect::Effects;
-use crate::ui::intent::{Edit, Field, NewPausePoint, RunAction};
+use crate::ui::intent::{Edit, Field, NewPausePoint, RunAction, ViewAction};
 use crate::workspace::{Destination, HistoryEntry, Restart, SlideStatus, Workspace};
 
 /// A tab of the browser, without a dialog.
@@ -99,6 +99,21 @@ impl Tab {
         };
         self.draft.normalized().slides.iter().map(|slide| of_slide(&slide.content)).collect()
     }
+}
+
+#[test]
+fn slide_shows_the_rules_that_are_open_while_it_is_edited() {
+    let mut tab = Tab::editing(&MemoryStore::default());
+    let toggle = |tab: &mut Tab| {
+        tab.page.perform_view_action(ViewAction::Rules, &mut tab.fx);
+        tab.sync();
+        tab.draft.normalized().slides[1].code.clone()
+    };
+    assert_eq!(toggle(&mut tab), Some(ShownCode::Running));
+    tab.page.view.rules.is_open = false;
+    tab.draft.open_run(1, 0, &mut tab.page, &mut tab.fx);
+    assert!(tab.page.shows_rules());
+    assert_eq!(toggle(&mut tab), None);
 }
 
 /// The author's own captions on a slide.

@@ -6,6 +6,7 @@ use view_model::CodeLine;
 use super::*;
 use crate::features::caption::CaptionText;
 use crate::features::rules::view::Withheld;
+use crate::pane::run::Origin;
 use crate::ui::intent::{PlaybackIntent, ViewAction, ViewIntent};
 use crate::workspace::Restart;
 
@@ -111,6 +112,17 @@ fn slide_opens_with_its_rule_but_not_at_a_question() {
     assert_eq!((user.rule().title, user.0.withheld_rules()), ("Voting", Some(Withheld::Question)));
     user.act(|page, fx| page.go_to_slide(1, fx));
     assert!(user.0.offers_rules() && !user.0.shows_rules());
+}
+
+#[test]
+fn reworded_copy_of_a_scenario_keeps_its_words() {
+    let mut user = User::open("#scenario=election-restriction");
+    let mut copy = user.0.pane().run.without_interventions();
+    let first = copy.script.iter_mut().find(|action| !action.caption.is_empty()).unwrap();
+    first.caption = "In my own words.".to_owned();
+    user.act(|page, fx| page.open(copy, Origin::LinkWithPausePoints, fx).unwrap());
+    user.inject_bug(Some("longer-log-only"));
+    assert_eq!(user.captions()[0], "In my own words.");
 }
 
 #[test]
