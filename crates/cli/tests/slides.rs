@@ -95,8 +95,9 @@ fn link_keeps_the_notes_unless_asked() {
         let report = synod(&["run", "-"], &file).stdout;
         assert_eq!(report.contains("--no-notes"), has_notes);
     }
-    for arguments in [&["link", "raft"][..], &["link", "raft", "--no-notes"]] {
-        let link = synod(arguments, "");
-        assert_eq!((link.stdout.trim(), link.stderr.trim()), ("#deck=raft", ""));
-    }
+    let link = synod(&["link", "raft"], "");
+    assert_eq!((link.stdout.trim(), link.stderr.trim()), ("#deck=raft", ""));
+    let link = synod(&["link", "raft", "--no-notes"], "");
+    assert_eq!(link.stdout.trim(), "#deck=raft");
+    assert!(link.stderr.contains("--no-notes has no effect"), "{}", link.stderr);
 }

@@ -10,7 +10,7 @@ use run_format::check::TEXT_MAX;
 use run_format::{Action, Detail, Presentation, SavedRun, Trigger};
 use scene::Window;
 use system_api::SystemEntry;
-use view_model::{ActionStatus, Bug, Frame, InvariantState, ScriptAction};
+use view_model::{ActionStatus, Bug, Frame, InvariantState, InvariantStatus, ScriptAction};
 
 use crate::decks::{Runs, seek_time};
 use crate::settings::remove_bug;
@@ -51,12 +51,12 @@ pub fn with_rule(example: &SavedRun) -> Result<SavedRun, String> {
     run.script.extend([
         Action::new(Trigger::At(opening_us), "", OPENING),
         stop(stop_us, &decision.caption),
-        stop(end_us, &ending(&correct)),
+        stop(end_us, &ending(&correct, &broken_end)),
     ]);
     Ok(run)
 }
 
-/// The rule to show at the first stop of a run that [`with_rule`] has made, with the line lit that
+/// The rule to show at the two stops of a run that [`with_rule`] has made, with the line lit that
 /// the bug changes. None anywhere else.
 pub fn acting_rule(
     entry: &SystemEntry,
@@ -65,11 +65,18 @@ pub fn acting_rule(
 ) -> Option<AppliedRule> {
     let bug = removed_bug(entry, run)?;
     let stops = simulation.stops();
-    if stops.here.is_none() || stops.reached != 1 {
-        return None;
-    }
+    stops.here?;
     let example = Runs::of_scenario(crate::bug_example(entry, bug)?).first;
     let decision = decision::find(&mut played(run).ok()?, &mut played(&example).ok()?, bug)?;
+    if stops.reached > 1 {
+        // The last caption is about the rule as such, and not about one node's use of it.
+        let mut rule = decision.rule?.rule;
+        for line in &mut rule.lines {
+            line.is_reported = line.changed_by.contains(&bug.name);
+            line.values.clear();
+        }
+        return Some(AppliedRule { node: String::new(), rule });
+    }
     // With another seed or setting, the rule may act at another time.
     let is_here = Trigger::is_same_instant(decision.at_us, simulation.position().at_us);
     decision.rule.filter(|_| is_here)
@@ -182,19 +189,24 @@ fn shortened(text: &str) -> String {
     text.chars().take(TEXT_MAX - 1).chain(['…']).collect()
 }
 
-/// Where the run stands at its end, and whether its invariants hold.
-fn ending(simulation: &Simulation) -> String {
-    let verdict = verdict(&simulation.frame(Window::default()));
-    format!("{} {verdict}", simulation.status().text())
+/// What the rule has protected, and where the run stands at its end if there is room for that.
+fn ending(correct: &Simulation, broken_end: &Frame) -> String {
+    let verdict = verdict(&correct.frame(Window::default()), broken_end);
+    let whole = format!("{verdict} {}", correct.status().text());
+    if whole.chars().count() <= TEXT_MAX { whole } else { verdict }
 }
 
-fn verdict(frame: &Frame) -> String {
-    let violated =
-        frame.invariants.iter().filter(|status| status.state == InvariantState::Violated);
+fn verdict(end: &Frame, broken_end: &Frame) -> String {
+    let is_violated = |status: &&InvariantStatus| status.state == InvariantState::Violated;
+    let violated = end.invariants.iter().filter(is_violated);
     let names: Vec<String> = violated.map(|status| format!("“{}”", status.name)).collect();
-    if names.is_empty() {
-        "No invariant is violated.".to_owned()
-    } else {
-        format!("Every invariant holds but {}, which this rule cannot keep.", names.join(" and "))
+    if !names.is_empty() {
+        let names = names.join(" and ");
+        return format!("Every invariant holds but {names}, which this rule cannot keep.");
+    }
+    let broken = broken_end.reported.as_ref().map(|violation| &violation.invariant);
+    match end.invariants.iter().find(|status| Some(&status.name) == broken) {
+        Some(kept) => format!("This time “{}” holds. {}.", kept.name, kept.statement),
+        None => "No invariant is violated.".to_owned(),
     }
 }

@@ -66,6 +66,20 @@ fn stops_tell_the_decision_and_the_end() {
 }
 
 #[test]
+fn last_stop_names_the_invariant_and_lights_the_line_that_keeps_it() {
+    let run = with_rule(&scenario("double-vote")).unwrap();
+    let end = captions(&run)[1];
+    assert!(end.starts_with("This time “One vote per term” holds. A server votes for"), "{end}");
+    let mut sim = Sim::open(&run);
+    for _ in 0..2 {
+        sim.0.seek(Seek::NextPausePoint, u32::MAX);
+    }
+    let lines = acting_rule(synod_catalog::find("raft").unwrap(), &run, &sim.0).unwrap().rule.lines;
+    let lit: Vec<_> = lines.iter().filter(|line| line.is_reported).collect();
+    assert!(matches!(lit[..], [line] if line.changed_by.contains(&"vote-not-durable")), "{lit:?}");
+}
+
+#[test]
 fn actions_that_need_the_bug_block_no_others() {
     let mut example = scenario("fence-unchecked");
     let later = scripted("system = 'redis'", &[(13_200, "restart s1")]).script;

@@ -31,11 +31,11 @@ pub(crate) fn Rules(props: &RulesProps) -> Html {
     let Content { titles, rule, .. } = &*props.content;
     let body = match props.withheld {
         Some(Withheld::Question) => html! {
-            <p class="rules-withheld">{ "The rules return with the answer." }</p>
+            <p class="rules-withheld">{ "The rules come back with the answer." }</p>
         },
         Some(Withheld::Bug) => html! {
             <p class="rules-withheld">
-                { "A bug has changed one of the rules. They return once the lesson has named it." }
+                { "A bug has changed one of the rules. They come back once the lesson has named it." }
             </p>
         },
         None => html! {

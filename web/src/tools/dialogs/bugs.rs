@@ -6,6 +6,7 @@ use yew::{Callback, Html, Properties, classes, function_component, html};
 
 use crate::pane::run::System;
 use crate::ui::intent::{Intent, RunIntent};
+use crate::ui::widgets::never_empty;
 
 /// Added for the liveness property. The page cannot check it, because no single state violates it.
 const LIVENESS_NOTE: &str =
@@ -22,7 +23,7 @@ pub(crate) struct BugsProps {
 
 #[function_component]
 pub(crate) fn Bugs(props: &BugsProps) -> Html {
-    let Some(system) = catalog::find(props.system) else { return Html::default() };
+    let Some(system) = catalog::find(props.system) else { return never_empty(Html::default()) };
     let remove = props.intent.reform(|_| Intent::Run(RunIntent::InjectBug(None)));
     html! {
         <>

@@ -72,9 +72,7 @@ pub(super) fn find(
     let sentence = format!("{} {}", note.node, note.text);
     let (caption, applied) = match difference {
         Difference::Does(_) => (sentence, note.rule.clone()),
-        Difference::Omits(_) => {
-            (format!("With the rule, this does not happen now: “{sentence}”"), None)
-        }
+        Difference::Omits(_) => (format!("The rule prevents this: “{sentence}”"), None),
     };
     let rule = changed_rule(note, applied, correct.rules(), bug);
     Some(Decision { at_us: note.at_us, caption, rule })
