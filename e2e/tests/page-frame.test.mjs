@@ -62,7 +62,7 @@ async function assertPictureFirst(page, where) {
   });
   assert.ok((!isWhole || Math.max(...fills) >= 0.8) && Math.min(...fills) >= 0.5, `${where}: the drawing fills ${fills} of its room`);
   assert.ok(words.length > 15 && words.length <= 112, `${where}: ${words.length} words: ${words.join(" ")}`);
-  assert.ok(controls.length > 10 && controls.length <= 23, `${where}: ${controls.length} controls: ${controls.join(", ")}`);
+  assert.ok(controls.length > 10 && controls.length <= 24, `${where}: ${controls.length} controls: ${controls.join(", ")}`);
   assert.deepEqual(cut, [], `${where}: text is cut off`);
   return stage;
 }

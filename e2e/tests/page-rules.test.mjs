@@ -50,7 +50,8 @@ test("on a laptop each of Raft's rules is whole, in large type, beside the logs;
 test("the cluster of the home page leads to the examples too", async () => {
   const page = await synod.openPage({ home: true, size: LAPTOP, isSimple: true });
   await page.click('.handle[aria-label^="s2,"]');
-  await page.click("#do-algorithm");
+  await page.getByRole("button", { name: "Crash s2" }).waitFor();
+  await page.keyboard.press("Shift+R");
   await page.getByRole("radio", { name: "Voting" }).check();
   await page.locator(".rule-lines li", { hasText: "up to date" }).getByRole("link").first().waitFor();
   await page.done();

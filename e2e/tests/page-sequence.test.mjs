@@ -181,7 +181,7 @@ for (const [theme, size] of variants()) {
     const rule = page.locator(".reasons .pseudocode:not([open])", { hasText: "Rule: PRE-PREPARE" }).first();
     await rule.locator("summary").press("Enter");
     const opened = page.locator(".reasons .pseudocode[open]", { hasText: "Rule: PRE-PREPARE" });
-    await eventually.match(() => opened.locator(".is-taken").last().textContent(), /^Taken: else: accept it.*\(0, 1\): A$/);
+    await eventually.match(() => opened.locator(".is-taken").last().textContent(), /^Taken: else: accept it.*number 1 in view 0: A$/);
     assert.match(await opened.locator(".code-source").textContent(), /Castro and Liskov §4\.2/);
     await page.done();
   });
