@@ -13,14 +13,10 @@ use crate::common::{open, read_file, synod};
 /// Bugs that need more seeds than all others.
 const RARE: [&str; 2] = ["change-without-own-commit", "accept-without-promise"];
 
-/// Only the model checker finds this bug. It needs a copy of one of the first promises of a run to
-/// arrive just after its proposer has restarted and been given another value. No fault profile aims
-/// at that, and adding one would change the runs of recorded seeds.
-const NOT_FOUND: &str = "ballot-reused";
-
 /// The bugs of a system that have a seed and a link.
 fn found_bugs(entry: &SystemEntry) -> impl Iterator<Item = &'static Bug> {
-    entry.bugs.iter().filter(|bug| bug.name != NOT_FOUND)
+    let unreachable = entry.fuzz.unwrap().unreachable_bugs;
+    entry.bugs.iter().filter(|bug| !unreachable.contains(&bug.name))
 }
 
 /// The report of a system, and a hint on how to regenerate it.
@@ -66,6 +62,13 @@ fn every_fuzzed_system_has_its_seeds_tested() {
     for entry in catalog::SYSTEMS.iter().filter(|entry| entry.fuzz.is_some()) {
         assert!(FUZZED.contains(&entry.name), "add {} to `seeds_of` in {}", entry.name, file!());
     }
+}
+
+#[test]
+fn bug_that_only_the_model_checker_finds_is_not_searched() {
+    let report = synod(&["fuzz", "paxos", "--bugs", "--seeds", "0..1"], "").stdout;
+    assert!(report.contains("`synod model-check paxos --bug ballot-reused` finds"), "{report}");
+    assert!(report.contains("| `ballots-mixed` |") && !report.contains("| `ballot-reused` |"));
 }
 
 fn assert_seeds_find_bugs(system: &str) {

@@ -251,6 +251,8 @@ pub struct Fuzzer {
     /// Whether the system has administrative commands. If not, a report does not list them as
     /// missing.
     pub has_admin_commands: bool,
+    /// The injected bugs that no fault profile aims at. Only the model checker finds them.
+    pub unreachable_bugs: &'static [&'static str],
 }
 
 impl Fuzzer {
@@ -267,6 +269,7 @@ impl Fuzzer {
             coverage_goals,
             stall_causes,
             has_admin_commands: false,
+            unreachable_bugs: &[],
         }
     }
 }

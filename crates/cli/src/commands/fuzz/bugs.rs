@@ -47,7 +47,8 @@ pub(crate) fn find_all(
 ) -> Result<bool, Failure> {
     let mut progress = Progress::new(None);
     let (mut results, mut caveats) = (Vec::new(), Caveats::default());
-    for bug in options.system().bugs {
+    let is_reachable = |bug: &&Bug| !fuzzer.unreachable_bugs.contains(&bug.name);
+    for bug in options.system().bugs.iter().filter(is_reachable) {
         let outcome = first_violation(options, fuzzer, bug, fixed, &mut caveats, &mut progress)?;
         let finding = outcome.map(|outcome| shrink(fuzzer, bug, &outcome));
         progress.print(&match &finding {
@@ -157,6 +158,11 @@ fn report(
             },
         );
         writeln!(text, "| `{name}` | {source} | {row} |").expect(INFALLIBLE);
+    }
+    for bug in fuzzer.unreachable_bugs {
+        let command = format!("synod model-check {name} --bug {bug}");
+        writeln!(text, "\nNo fault profile aims at `{bug}`, which `{command}` finds.")
+            .expect(INFALLIBLE);
     }
     for BugResult { bug, finding } in results {
         let Bug { name, behaviour, harm, .. } = bug;

@@ -14,7 +14,12 @@ use crate::trace::StateTracer;
 pub const ENTRY: SystemEntry = SystemEntry {
     scenarios: SCENARIOS,
     bugs: BUGS,
-    fuzz: Some(Fuzzer::of::<Paxos>(FUZZ.coverage_goals, FUZZ.stall_causes)),
+    fuzz: Some(Fuzzer {
+        // It needs a copy of an early Promise to arrive just after its proposer has restarted and
+        // been given another value. A fault profile for that would change the runs of stored seeds.
+        unreachable_bugs: &["ballot-reused"],
+        ..Fuzzer::of::<Paxos>(FUZZ.coverage_goals, FUZZ.stall_causes)
+    }),
     model_check: Some(ModelChecker::of::<Paxos>()),
     tracer: Some(system_api::tracer::<StateTracer>),
     ..SystemEntry::new(&Paxos, &SPEC, default_run)
