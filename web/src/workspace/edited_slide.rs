@@ -75,23 +75,19 @@ pub(crate) struct SlideRuns {
 }
 
 impl SlideRuns {
-    fn new(
-        (first, second): (SavedRun, Option<SavedRun>),
-        view: Option<Arrangement>,
-        table: Option<Table>,
-        shows_rules: bool,
-    ) -> Self {
-        // Playing a run adds digests, and is no edit.
-        let unplayed = |run| SavedRun { digests: Vec::new(), ..run };
-        Self { runs: (unplayed(first), second.map(unplayed)), view, table, shows_rules }
-    }
-
     /// `None` for a title card, and for a slide that does not open.
     pub(crate) fn of(slide: &Slide) -> Option<Self> {
         let Runs { first, second, .. } = runs_with_heading(slide).ok()??;
         let shows_rules = shown_rules(slide, &first).is_some();
-        Some(Self::new((first, second), slide.view, slide.table, shows_rules))
+        let runs = unplayed((first, second));
+        Some(Self { runs, view: slide.view, table: slide.table, shows_rules })
     }
+}
+
+/// Playing a run adds digests, and is no edit.
+fn unplayed((first, second): (SavedRun, Option<SavedRun>)) -> (SavedRun, Option<SavedRun>) {
+    let without_digests = |run| SavedRun { digests: Vec::new(), ..run };
+    (without_digests(first), second.map(without_digests))
 }
 
 impl Workspace {
@@ -126,8 +122,12 @@ impl Workspace {
 
     /// What is on screen, to be compared with a slide.
     pub(crate) fn slide_runs(&self) -> SlideRuns {
-        let runs = self.session.save(OpensAt::Start);
-        SlideRuns::new(runs, self.view.chosen_arrangement(), self.shown_table(), self.shows_rules())
+        SlideRuns {
+            runs: unplayed(self.session.save(OpensAt::Start)),
+            view: self.view.chosen_arrangement(),
+            table: self.shown_table(),
+            shows_rules: self.shows_rules(),
+        }
     }
 
     /// Replaces what is open by the runs of a slide, paused at this time. Returns whether it did.
