@@ -69,7 +69,7 @@ fn stops_tell_the_decision_and_the_end() {
 fn last_stop_names_the_invariant_and_lights_the_line_that_keeps_it() {
     let run = with_rule(&scenario("double-vote")).unwrap();
     let end = captions(&run)[1];
-    assert!(end.starts_with("This time “One vote per term” holds. A server votes for"), "{end}");
+    assert!(end.starts_with("This time “Election Safety” holds. At most one leader"), "{end}");
     let mut sim = Sim::open(&run);
     for _ in 0..2 {
         sim.0.seek(Seek::NextPausePoint, u32::MAX);
