@@ -258,7 +258,7 @@ fn restart_scaling(scale: Scale) {
 fn waiting_drop_scaling(scale: Scale) {
     for (backlog, fault, waiting) in [
         ("on a link", "clog s2", "drop s5>s2 snapshot"),
-        ("at a disk", "stall s2", "drop s2>s5 snapshot"),
+        ("at a disk", "fsync s2 constant 60s", "drop s2>s5 snapshot"),
     ] {
         let mut run = SavedRun::new("raft");
         run.script.push(Action::new(Trigger::At(500_000), fault, ""));
