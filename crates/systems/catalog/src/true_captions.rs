@@ -25,8 +25,8 @@ pub fn keep_true_captions(written: &SavedRun, changed: &mut SavedRun) -> bool {
     let statuses = whole.frame(Window::default()).script;
     let time_of = |index: usize| done_us(statuses.get(index)?);
 
-    let told = (0..script.len()).filter(|index| has_words(&script[*index]));
-    let mut times: Vec<u64> = told.filter_map(time_of).collect();
+    let captioned = (0..script.len()).filter(|index| has_words(&script[*index]));
+    let mut times: Vec<u64> = captioned.filter_map(time_of).collect();
     times.sort_unstable();
     let first_difference = times.into_iter().find(|at_us| {
         // A caption comes after the steps of its instant.

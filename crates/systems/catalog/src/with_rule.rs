@@ -169,8 +169,8 @@ fn drop_idle_actions(script: &mut Vec<Action>) {
 
 /// When the example has finished setting up, and begins to tell its story.
 fn first_caption_us(script: &[ScriptAction]) -> u64 {
-    let told = script.iter().filter(|action| action.pause_point || !action.caption.is_empty());
-    told.filter_map(done_us).min().unwrap_or(0)
+    let shown = script.iter().filter(|action| action.pause_point || !action.caption.is_empty());
+    shown.filter_map(done_us).min().unwrap_or(0)
 }
 
 /// When an action has happened, if it has.

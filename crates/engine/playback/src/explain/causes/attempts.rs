@@ -1,4 +1,4 @@
-//! Finds the attempts to become the leader that came to nothing, from the status of the nodes alone.
+//! Finds the failed attempts to become the leader, from the status of the nodes alone.
 
 use std::collections::{BTreeMap, BTreeSet};
 
