@@ -78,8 +78,18 @@ fn resign_button(
     scene: &Scene,
     intent: &Callback<Intent>,
 ) -> Html {
-    let verb = if holds(panel, target.0) { "Resign" } else { "Withdraw" };
-    run(verb, target, scene, intent)
+    run(way_out(panel, target.0), target, scene, intent)
+}
+
+/// The verb with which a client leaves its queue.
+pub(crate) fn way_out(panel: &TreePanel, client: ActorId) -> &'static str {
+    if !holds(panel, client) {
+        "Withdraw"
+    } else if panel.watchers.iter().any(|watcher| watcher.actor == client && watcher.wants_lock) {
+        "Unlock"
+    } else {
+        "Resign"
+    }
 }
 
 /// Whether a client leads, or holds a lock.

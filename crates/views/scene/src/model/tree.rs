@@ -171,6 +171,9 @@ pub struct TreeWatcher {
     pub woken_by: Option<u32>,
     /// How the client can join or leave the election or lock, if it can.
     pub command: Option<TreeCommand>,
+    /// Whether it holds or waits for a lock, as opposed to the lead in an election.
+    #[serde(skip)]
+    pub wants_lock: bool,
 }
 
 /// A statement that changes whether a client is a candidate.

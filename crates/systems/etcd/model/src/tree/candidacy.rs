@@ -19,6 +19,13 @@ pub(super) fn command(world: &World<Cluster>, id: NodeId) -> Option<TreeCommand>
     can_join.then(|| TreeCommand::Join(format!("{client} {}", join(world, &client))))
 }
 
+/// Whether a client holds or waits for a lock.
+pub(super) fn wants_lock(world: &World<Cluster>, id: NodeId) -> bool {
+    world
+        .contenders()
+        .any(|(client, contender)| client == id && contender.request().primitive == Primitive::Lock)
+}
+
 /// Joins the other contenders. Without any, a run with a storage node uses the lock.
 fn join(world: &World<Cluster>, client: &str) -> String {
     let Some((_, contender)) = world.contenders().next() else {

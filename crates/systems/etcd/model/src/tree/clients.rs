@@ -159,6 +159,7 @@ pub(super) fn cards(
             server: node_view::connected_member(world, id).map(|member| member.0),
             woken_by: deletion.and_then(|it| outline.index(&RowItem::Key(it.kv.key.clone()))),
             command: candidacy::command(world, id),
+            wants_lock: candidacy::wants_lock(world, id),
         }
     };
     world.etcd().client_ids().iter().map(card).collect()

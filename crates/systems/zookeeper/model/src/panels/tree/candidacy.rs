@@ -28,3 +28,11 @@ pub(super) fn command(
     let join = ClientCommand::StartRecipe(RecipeSpec::Contend { lock_kind, root });
     Some(TreeCommand::Join(statement(&join)))
 }
+
+/// Whether a contender holds or waits for a lock.
+pub(super) const fn wants_lock(contender: &Contender) -> bool {
+    match contender.lock_kind {
+        LockKind::Lock | LockKind::ReadLock | LockKind::WriteLock => true,
+        LockKind::Leader | LockKind::Herd => false,
+    }
+}

@@ -168,6 +168,7 @@ impl Clients {
             server: session::server(world, info.node),
             woken_by: info.woken_by.as_ref().and_then(|path| indices.get(path)).copied(),
             command: candidacy::command(world, info.node, info.contender.as_ref().or(rival)),
+            wants_lock: info.contender.as_ref().is_some_and(candidacy::wants_lock),
             ..info.card(world, &self.observed)
         };
         self.all.iter().map(card).collect()
