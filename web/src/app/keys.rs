@@ -60,8 +60,12 @@ impl App {
             && !press.alt
             && press.focus != Focus::Field
             && self.dialogs.open.is_none()
-            && self.typing_for.is_some()
-            && self.typing_for == self.workspace.pane().selected_actor()
+            && self.is_typing()
+    }
+
+    /// Whether letters go to the field of the selected node.
+    pub(super) fn is_typing(&self) -> bool {
+        self.typing_for.is_some() && self.typing_for == self.workspace.pane().selected_actor()
     }
 }
 

@@ -21,11 +21,17 @@ pub(crate) const REQUEST_FIELD: &str = "verb-text";
 /// The most fields of a message that are named beside its actions.
 const FIELDS_MAX: usize = 6;
 
-/// The actions on the selection of a pane, followed by the button `last`.
-pub(crate) fn view(pane: &Pane, last: Html, intent: &Callback<Intent>) -> Option<Html> {
+/// The actions on the selection of a pane, followed by the button `last`. `is_typing` says whether
+/// letters go to the field of the selected node.
+pub(crate) fn view(
+    pane: &Pane,
+    is_typing: bool,
+    last: Html,
+    intent: &Callback<Intent>,
+) -> Option<Html> {
     let actions = &pane.data.actions;
     let buttons = match pane.selection.as_ref()? {
-        Selection::Actor(_) => of_node(pane, intent),
+        Selection::Actor(_) => of_node(pane, is_typing, intent),
         Selection::Link(..) => quick_actions(actions, &["cut", "slow"], intent),
         Selection::Packet(_) => html! {
             <>
@@ -76,7 +82,7 @@ fn message(inspection: &Inspection) -> Html {
     }
 }
 
-fn of_node(pane: &Pane, intent: &Callback<Intent>) -> Html {
+fn of_node(pane: &Pane, is_typing: bool, intent: &Callback<Intent>) -> Html {
     let (actions, verbs) = (&pane.data.actions, &pane.data.verbs);
     let queue = pane.data.layout.tree.as_ref().and_then(|_| candidate_button(pane, intent));
     let is_candidate = queue.is_some() && is_candidate(pane);
@@ -99,9 +105,15 @@ fn of_node(pane: &Pane, intent: &Callback<Intent>) -> Html {
     // A lesson's bar has no room for the requests of a candidate.
     let has_verbs = !is_candidate || pane.run.simulation.playground().is_some();
     let lit = if let Some(Act::Press(_, label)) = pane.lit { Some(label) } else { None };
+    // A field invites typing, so it is not shown while letters are shortcuts, of which X crashes.
+    let field = match (is_typing, is_client) {
+        (true, _) => Field::Shown,
+        (false, true) => Field::ShownOnFocus,
+        (false, false) => Field::Absent,
+    };
     let form = html! {
         if has_verbs && !verbs.actions.is_empty() {
-            <VerbForm verbs={Verbs::clone(verbs)} {lit} intent={intent.clone()} />
+            <VerbForm verbs={Verbs::clone(verbs)} {field} {lit} intent={intent.clone()} />
         }
     };
     if has_verbs && is_client {
@@ -111,9 +123,19 @@ fn of_node(pane: &Pane, intent: &Callback<Intent>) -> Html {
     }
 }
 
+/// Whether the field for a request is on screen.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Field {
+    Shown,
+    /// Tab reaches it.
+    ShownOnFocus,
+    Absent,
+}
+
 #[derive(Properties, PartialEq)]
 struct VerbFormProps {
     verbs: Verbs,
+    field: Field,
     /// The label of the button that **Show me** points at.
     lit: Option<&'static str>,
     intent: Callback<Intent>,
@@ -121,7 +143,7 @@ struct VerbFormProps {
 
 /// The verbs of a node with their field. Enter performs the first.
 #[function_component]
-fn VerbForm(VerbFormProps { verbs, lit, intent }: &VerbFormProps) -> Html {
+fn VerbForm(VerbFormProps { verbs, field, lit, intent }: &VerbFormProps) -> Html {
     let typed = use_state(|| None::<String>);
     let text = typed.as_deref().or(verbs.example).unwrap_or_default().to_owned();
     let intent_of = |action: &MenuAction| {
@@ -154,10 +176,10 @@ fn VerbForm(VerbFormProps { verbs, lit, intent }: &VerbFormProps) -> Html {
     let oninput = move |event: InputEvent| typed.set(Some(events::input_value(&event)));
     html! {
         <form class="verb-form" {onsubmit}>
-            if let Some(example) = verbs.example {
+            if let Some(example) = verbs.example.filter(|_| *field != Field::Absent) {
                 <input
                     id={REQUEST_FIELD}
-                    class="field"
+                    class={classes!("field", (*field == Field::ShownOnFocus).then_some("is-folded"))}
                     aria-label={format!("What to send, such as {example}")}
                     autocomplete="off"
                     autocapitalize="off"
