@@ -423,10 +423,11 @@ fn tick(workspace: &mut Workspace, frame: AnimationFrame, fx: &mut Effects) -> b
     let has_causes = controls::entries()
         .is_some_and(|part| (part.test_causes)(&mut workspace.view.explanation, session, fx));
     let turn = if is_playground {
-        (controls::loaded().autopilot)(&mut workspace.playgrounds, frame.elapsed_ms, session, fx)
+        (controls::loaded().autopilot)(workspace, frame.elapsed_ms, fx)
     } else {
         Turn::Waits
     };
+    let session = &mut workspace.session;
     turn == Turn::Acts
         || session.enforce_memory_limit(memory_used_mb(), fx)
         || turn == Turn::Waits && session.tick(frame, fx)

@@ -49,6 +49,8 @@ pub(crate) struct Pane {
     pub(crate) diagnosis: Option<String>,
     /// The action that **Show me** is about to perform.
     pub(crate) lit: Option<system_api::Act>,
+    /// The experiment on whose answer **Show me** has paused.
+    pub(crate) answered: Option<&'static system_api::Experiment>,
     /// Where a playground stands, while it is at rest.
     pub(crate) status: Option<view_model::RunStatus>,
     pub(crate) table_room: TableRoom,
@@ -79,6 +81,7 @@ impl Pane {
             diagnosis: None,
             status: None,
             lit: None,
+            answered: None,
             window: Window::default(),
             dismissed_violation: None,
             pause_summary: PauseSummary::default(),

@@ -251,7 +251,7 @@ impl Workspace {
         if self.view.is_lecture && self.session.player.pause_preference.is_none() {
             self.session.player.stops_at_pause_points |= self.stops().exist();
         }
-        self.playgrounds.follow(&mut self.session);
+        self.playgrounds.follow(&mut self.session, fx);
         // In a playground "Why?" is an aside, which ends when the run goes on.
         if self.playground().is_some() && self.session.player.is_playing() {
             self.view.explanation.content = None;

@@ -81,11 +81,15 @@ fn atomicity(world: &World<Cluster>, _: &Events) -> Option<Sentence> {
 
 const PLAYGROUND: Playground = Playground {
     about: "Two-phase commit lets all participants commit a transaction, or none.",
-    experiments: &[Experiment::new(
-        "participant-crash",
-        "Crash a participant. What becomes of the next transaction?",
-        &[(Cue::Then, Act::Crash("rm1"))],
-    )],
+    experiments: &[Experiment {
+        id: "participant-crash",
+        task: "Crash a participant.",
+        question: "What becomes of the next transaction?",
+        settings: &[],
+        steps: &[(Cue::Then, Act::Crash("rm1"))],
+        moment: Cue::AfterMs(300),
+        answer: "It aborts, because rm1 cannot vote.",
+    }],
     sizes: &[("participants", "participant")],
     ..Playground::PLAIN
 };

@@ -9,7 +9,6 @@ use yew::{Callback, Html};
 
 use super::callbacks::Callbacks;
 use super::{App, explanations};
-use crate::features::playground::Playgrounds;
 use crate::features::playground::show::Turn;
 use crate::features::why::ExplanationPanel;
 use crate::pane::Pane;
@@ -31,7 +30,7 @@ pub(super) struct Entries {
     pub(super) diagram: fn(&Pane, &Player, &Callback<Intent>) -> Html,
     pub(super) explanation: fn(&Workspace, &Callbacks) -> Html,
     pub(super) rules: fn(&Workspace, &Callbacks) -> Html,
-    pub(super) autopilot: fn(&mut Playgrounds, f64, &mut Session, &mut Effects) -> Turn,
+    pub(super) autopilot: fn(&mut Workspace, f64, &mut Effects) -> Turn,
     pub(super) playground_bar: fn(&App) -> Html,
     pub(super) stage_buttons: fn(&App) -> Html,
     pub(super) selection_buttons: fn(&App) -> Option<Html>,
@@ -57,7 +56,7 @@ pub(super) fn entries() -> Option<&'static Entries> {
                 diagram: explanations::sequence,
                 explanation: explanations::why,
                 rules: explanations::rules,
-                autopilot: Playgrounds::tick,
+                autopilot: Workspace::tick_playground,
                 playground_bar: App::playground_bar,
                 stage_buttons: App::stage_buttons,
                 selection_buttons: App::selection_buttons,

@@ -54,12 +54,11 @@ impl App {
                     <div class="playground-actions">
                         { self.playground_actions() }
                         { for playground.buttons.iter().map(|own| self.cluster_button(own)) }
-                        if !pane.has_selection() {
-                            { switch(workspace.arrangement(), intent) }
-                            { self.rules_button() }
-                        }
+                        if !pane.has_selection() { { self.rules_button() } }
                         { self.lesson_link() }
                     </div>
+                    // It comes last, so that it keeps its place whatever is selected.
+                    { switch(workspace.arrangement(), intent) }
                 </div>
                 <div class="playground-time">
                     { step(PlaybackAction::GoToStart, "Rewind to time zero", "«") }

@@ -52,6 +52,8 @@ pub(crate) enum CaptionText {
     Outcome(Narration),
     /// The two lines of a playground. The large one is its status or its newest headline.
     Playground { large: view_model::Sentence, small: view_model::Sentence, is_unsafe: bool },
+    /// The question of an experiment, above its answer.
+    Answer(&'static system_api::Experiment),
     /// A caption from the scenario's script, and the scenario's source.
     Scripted(AttrValue, AttrValue),
     /// The title and the description of a slide that has not started, or a remark on edited code.
@@ -76,6 +78,7 @@ impl CaptionText {
             Self::Event(_)
             | Self::Outcome(_)
             | Self::Playground { .. }
+            | Self::Answer(_)
             | Self::Attempt(..)
             | Self::Pair(_) => "ltr",
         }
@@ -86,6 +89,7 @@ impl CaptionText {
         match self {
             Self::Event(narration) | Self::Attempt(_, narration) => narration.headline.to_string(),
             Self::Playground { large, .. } => large.to_string(),
+            Self::Answer(experiment) => experiment.answer.to_owned(),
             Self::Outcome(lines) => {
                 format!("{} {}", lines.headline, lines.detail)
             }
@@ -323,6 +327,12 @@ fn content(
                 </p>
             </>
         },
+        CaptionText::Answer(experiment) => html! {
+            <>
+                <p class="small-line">{ experiment.question }</p>
+                <p id="answer" class="headline">{ spotlight::caption(experiment.answer, scenes) }</p>
+            </>
+        },
         CaptionText::Outcome(Narration { headline: first, detail: second, .. }) => html! {
             <p class="headline">
                 { spotlight::sentence(first, scenes[0]) }
@@ -367,7 +377,10 @@ fn second_line(
     let (reason, source) = match text {
         CaptionText::Event(narration) => (&*narration.detail, &*narration.rule),
         CaptionText::Scripted(_, source) if *second_line == SecondLine::Details => ("", &**source),
-        CaptionText::Outcome(_) | CaptionText::Playground { .. } | CaptionText::Pair(_) => ("", ""),
+        CaptionText::Outcome(_)
+        | CaptionText::Playground { .. }
+        | CaptionText::Answer(_)
+        | CaptionText::Pair(_) => ("", ""),
         CaptionText::Scripted(..)
         | CaptionText::SlideIntro(..)
         | CaptionText::Question(_)

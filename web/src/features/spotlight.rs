@@ -1,7 +1,7 @@
 //! Chooses the spotlight of each pane: that of "Why?" while it is open, or else that of the pause
-//! point or violation at the playhead. There is none while the run plays.
+//! point, answer or violation at the playhead. There is none while the run plays.
 
-use playback::spotlight::{of_subjects, subjects};
+use playback::spotlight::{Cue, of_subjects, subjects};
 use render::layout::Layout;
 use run_format::Arrangement;
 use scene::{Scene, Spotlight, Subject};
@@ -21,7 +21,10 @@ pub(crate) fn refresh(session: &mut Session, view: &ViewState) {
     let runs = &mut session.runs;
     let arrangement = view.arrangement(&runs.active);
     // Both runs of a comparison share one caption.
-    let cue = runs.in_order().iter().find_map(|pane| pane.run.simulation.captions().cue());
+    let cue = match runs.active.answered {
+        Some(experiment) => Some(Cue::Caption(experiment.answer.to_owned())),
+        None => runs.in_order().iter().find_map(|pane| pane.run.simulation.captions().cue()),
+    };
     let (active, explanation) = (runs.active.slot, view.explanation.content.as_deref());
     for pane in runs.iter_mut() {
         let scene = &pane.data.frame.scene;

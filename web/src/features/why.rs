@@ -63,7 +63,7 @@ impl ExplanationPanel {
         if self.content.take().is_none() {
             self.content = Some(ByAddress::default());
             session.pause(fx);
-        } else {
+        } else if session.runs.active.answered.is_none() {
             session.go_on_if_free();
         }
         fx.invalidate(Derived::Panels);

@@ -76,6 +76,8 @@ pub(crate) struct Player {
     /// When playback last stopped by itself, such as at a pause point.
     pub(super) arrived_ms: f64,
     pub(crate) clock: Clock,
+    /// The time beyond which the next frame does not play, because **Show me** has its turn there.
+    pub(crate) limit_us: Option<u64>,
     /// The pacing of the active run and of the other one, since the playhead was last moved.
     pace: Option<Pace>,
     other_pace: Option<Pace>,
@@ -104,6 +106,7 @@ impl Player {
             pause_preference,
             arrived_ms: f64::NEG_INFINITY,
             clock,
+            limit_us: None,
             pace: None,
             other_pace: None,
             free_pace: None,
@@ -284,6 +287,7 @@ impl Player {
     ) -> Option<StopReason> {
         self.elapsed_ms += frame.elapsed_ms;
         self.step_narration = None;
+        let limit_us = self.limit_us.take().unwrap_or(u64::MAX);
         match self
             .speed
             .filter(|_| self.mode != Mode::ToPausePoint && self.motion == Motion::Smooth)
@@ -291,19 +295,24 @@ impl Player {
             Some(speed) => {
                 (self.pace, self.other_pace, self.free_pace) = (None, None, None);
                 let target_us = self.anchor_us + round_to_u64(self.elapsed_ms * speed * 1000.0);
-                self.advance_to(active, target_us, frame)
+                self.advance_to(active, target_us.min(limit_us), frame)
             }
             None if active.playground().is_some()
                 && other.is_none()
                 && self.mode == Mode::Playing =>
             {
-                self.advance_free(active, frame)
+                self.advance_free(active, limit_us, frame)
             }
             None => self.advance_auto(active, other, frame),
         }
     }
 
-    fn advance_free(&mut self, run: &mut Simulation, frame: AnimationFrame) -> Option<StopReason> {
+    fn advance_free(
+        &mut self,
+        run: &mut Simulation,
+        limit_us: u64,
+        frame: AnimationFrame,
+    ) -> Option<StopReason> {
         // With reduced motion, the picture changes in jumps, at the same pace.
         if self.motion == Motion::Reduced && self.elapsed_ms < EVENT_INTERVAL_MS {
             return None;
@@ -311,7 +320,8 @@ impl Player {
         self.pace = None;
         let playground = run.playground()?;
         let pace = self.free_pace.get_or_insert_with(|| FreePace::new(run, playground));
-        let stop = pace.advance(run, self.elapsed_ms, &mut || has_budget(frame, self.clock));
+        let stop =
+            pace.advance(run, self.elapsed_ms, limit_us, &mut || has_budget(frame, self.clock));
         self.anchor(run.position().at_us);
         stop.filter(|stop| *stop != StopReason::PausePoint || self.heeds_pause_points())
     }

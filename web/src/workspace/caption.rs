@@ -113,9 +113,10 @@ impl Captions<'_> {
 
     /// What the run and its deck have to say.
     pub(crate) fn text(&self) -> CaptionText {
-        match self.playground {
-            Some(playground) => CaptionText::of_playground(playground, self.session),
-            None => CaptionText::choose(self.session, self.deck, self.quiz.verdict()),
+        match (self.playground, self.pane.answered) {
+            (Some(_), Some(experiment)) => CaptionText::Answer(experiment),
+            (Some(playground), None) => CaptionText::of_playground(playground, self.session),
+            (None, _) => CaptionText::choose(self.session, self.deck, self.quiz.verdict()),
         }
     }
 

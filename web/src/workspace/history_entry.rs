@@ -34,6 +34,9 @@ pub(crate) struct HistoryEntry {
     /// What it is of the user's talk, if anything.
     #[serde(default)]
     talk: Option<TalkPart>,
+    /// The id of the experiment that a playground suggests.
+    #[serde(default)]
+    experiment: Option<String>,
 }
 
 impl HistoryEntry {
@@ -51,6 +54,7 @@ impl HistoryEntry {
             has_invalid_code: self.has_invalid_code,
             level: self.level,
             talk: self.talk,
+            experiment: self.experiment,
         }
     }
 }
@@ -65,6 +69,7 @@ pub(crate) struct ParsedEntry {
     has_invalid_code: bool,
     level: Option<Level>,
     talk: Option<TalkPart>,
+    experiment: Option<String>,
 }
 
 impl ParsedEntry {
@@ -93,11 +98,13 @@ impl Workspace {
             is_home: false,
             level: Some(self.view.level),
             talk: self.talk_part(),
+            experiment: self.experiment().map(|(experiment, _)| experiment.id.to_owned()),
         }
     }
 
     pub(crate) fn restore(&mut self, entry: &ParsedEntry, fx: &mut Effects) {
-        let ParsedEntry { link, runs, is_playing, has_invalid_code, level, talk } = entry;
+        let ParsedEntry { link, runs, is_playing, has_invalid_code, level, talk, experiment } =
+            entry;
         let result = if let LinkContent::Deck(deck) = &link.content {
             self.open_linked_deck(deck, link.options, fx).and_then(|()| {
                 runs.as_ref().map_or(Ok(()), |runs| self.restore_changed_slide(runs, fx))
@@ -110,6 +117,9 @@ impl Workspace {
         }
         if let Some(part) = talk {
             self.restore_talk_part(part);
+        }
+        if let Some(id) = experiment {
+            self.choose_experiment(id, fx);
         }
         if let Some(level) = level {
             fx.take_stale(Derived::Level);

@@ -20,6 +20,8 @@ type SavedRuns = (SavedRun, Option<SavedRun>);
 pub(super) struct Restarted {
     before: SavedRuns,
     after: SavedRuns,
+    /// Whether **Show me** has made it. Its actions are then undone with it.
+    is_show: bool,
 }
 
 impl Restarted {
@@ -113,7 +115,20 @@ impl Workspace {
         if self.restarts.len() == RESTARTS_MAX {
             self.restarts.remove(0);
         }
-        self.restarts.push(Restarted { before, after: self.slide_runs().runs });
+        self.restarts.push(Restarted { before, after: self.slide_runs().runs, is_show: false });
+    }
+
+    /// Makes one step of Undo of the last restart and all that **Show me** has done since.
+    pub(super) fn join_show_to_restart(&mut self) {
+        let after = self.slide_runs().runs;
+        if let Some(restart) = self.restarts.last_mut() {
+            (restart.after, restart.is_show) = (after, true);
+        }
+    }
+
+    /// Whether the run is as **Show me** has left it.
+    pub(super) fn has_just_shown(&self) -> bool {
+        self.has_just_restarted() && self.restarts.last().is_some_and(|restart| restart.is_show)
     }
 
     /// Whether the last change is a restart that can be undone.

@@ -251,8 +251,10 @@ impl Workspace {
                 if options.arrangement.is_some() {
                     self.view.pin_arrangement(options.arrangement);
                 }
-                if let Some(id) = experiment {
-                    self.choose_experiment(id, fx);
+                if let Some(id) = experiment
+                    && self.choose_experiment(id, fx)
+                {
+                    self.skip_to_experiment(fx);
                 }
             }
             LinkContent::Deck(deck) => {

@@ -4,11 +4,12 @@
 mod tests;
 
 use catalog::playground::{self, given};
+use playback::Seek;
 use run_format::SavedRun;
-use system_api::Playground;
+use system_api::{Experiment, Playground};
 
 use super::Workspace;
-use crate::features::playground::show::{self, Show};
+use crate::features::playground::show::{self, Show, Turn};
 use crate::pane::run::Origin;
 use crate::ui::effect::{Effect, Effects};
 use crate::ui::intent::{MainView, PlaybackAction, PlaygroundIntent};
@@ -95,44 +96,82 @@ impl Workspace {
                 let Some(playground) = self.playground() else { return };
                 let next = self.playgrounds.experiment(playground, self.pane()).number;
                 self.playgrounds.turn_to(next, &mut self.session.runs.active);
+                self.skip_to_experiment(fx);
             }
             PlaygroundIntent::ShowMe => self.show_experiment(fx),
+            PlaygroundIntent::StopShow => {
+                self.playgrounds.end_show(&mut self.session.runs.active);
+                self.session.pause(fx);
+            }
         }
+    }
+
+    /// Lets a show, chaos or a change of members have the frame.
+    pub(crate) fn tick_playground(&mut self, elapsed_ms: f64, fx: &mut Effects) -> Turn {
+        let turn = self.playgrounds.tick(elapsed_ms, &mut self.session, fx);
+        let show = self.playgrounds.show.as_ref();
+        if turn == Turn::Acts && show.is_some_and(|show| !show.is_taken_over(self.pane())) {
+            self.join_show_to_restart();
+        }
+        turn
+    }
+
+    /// The experiment that the open playground suggests, and when that playground is ready.
+    pub(super) fn experiment(&self) -> Option<(&'static Experiment, u64)> {
+        let playground = self.pane().run.simulation.playground()?;
+        Some((self.playgrounds.experiment(playground, self.pane()).data, playground.ready_us))
     }
 
     fn show_experiment(&mut self, fx: &mut Effects) {
-        let Some(playground) = self.playground() else { return };
-        let experiment = self.playgrounds.experiment(playground, self.pane()).data;
-        if self.start_again(playground::start_for(self.pane().run.system.name, experiment), fx) {
-            show::point(None, &mut self.session.runs.active, fx);
-            self.playgrounds.show = Some(Show::new(experiment, self.pane(), playground.ready_us));
+        let Some((experiment, ready_us)) = self.experiment() else { return };
+        // It has none of the user's names for the nodes, because the answer would not.
+        let saved = playground::start_for(self.pane().run.system.name, experiment);
+        let Some(saved) = fx.report(saved) else { return };
+        // Undo leads to the user's own run, and not to that of an earlier show.
+        if self.has_just_shown() {
+            self.reopen(saved, fx);
+        } else {
+            self.undoably(|page| _ = page.reopen(saved, fx));
         }
+        show::arrive(experiment.begins_us(ready_us), &mut self.session, fx);
+        show::point(None, &mut self.session.runs.active, fx);
+        self.join_show_to_restart();
+        self.playgrounds.show = Some(Show::new(experiment, self.pane(), ready_us));
     }
 
-    /// Turns to the experiment that a link names.
-    pub(super) fn choose_experiment(&mut self, id: &str, fx: &mut Effects) {
+    /// Turns to the experiment with this id. Returns whether the playground has it, and else says so.
+    pub(super) fn choose_experiment(&mut self, id: &str, fx: &mut Effects) -> bool {
         let pane = &mut self.session.runs.active;
         let experiments =
             pane.run.simulation.playground().map_or(&[][..], |playground| playground.experiments);
-        if let Some(index) = experiments.iter().position(|experiment| experiment.id == id) {
-            self.playgrounds.turn_to(index, pane);
-        } else {
+        let Some(index) = experiments.iter().position(|experiment| experiment.id == id) else {
             let ids: Vec<&str> = experiments.iter().map(|experiment| experiment.id).collect();
             fx.notify(format!("Unknown experiment “{id}” (choose from {})", ids.join(", ")));
+            return false;
+        };
+        self.playgrounds.turn_to(index, pane);
+        true
+    }
+
+    /// Skips what an untouched run does before its experiment begins: Raft's first election.
+    pub(super) fn skip_to_experiment(&mut self, fx: &mut Effects) {
+        let Some((experiment, ready_us)) = self.experiment() else { return };
+        let begins_us = experiment.begins_us(ready_us);
+        if self.session.at_us().max(ready_us) < begins_us && !self.pane().data.frame.can_undo {
+            self.session.seek(Seek::To(begins_us), fx);
         }
     }
 
-    /// What a presenter's remote does: it shows the experiment, holds and resumes it, and once that has
-    /// come to rest turns to the next.
+    /// What a presenter's remote does: it shows the experiment, holds and resumes it, and after its
+    /// answer turns to the next.
     pub(super) fn page_through_experiments(&mut self, fx: &mut Effects) {
-        let is_at_rest = self.pane().status.is_some();
         match &self.playgrounds.show {
             // The harm to cause has taken the place of the experiments.
             None if self.pane().data.frame.bug.is_some() => {
                 self.session.perform(PlaybackAction::PlayPause, fx);
             }
             None => self.handle_playground(PlaygroundIntent::ShowMe, fx),
-            Some(show) if show.has_ended() && is_at_rest => {
+            Some(show) if show.progress().is_none() => {
                 self.handle_playground(PlaygroundIntent::NextExperiment, fx);
             }
             Some(_) => self.session.perform(PlaybackAction::PlayPause, fx),

@@ -1,32 +1,38 @@
 //! An experiment of a playground, as data. **Show me** performs it, and so do the tests.
 
-/// Something to try, and how it is done.
+/// Something to try, how it is done, and what it shows.
+///
+/// **Show me** always plays the same run, so the answer may name its nodes, values and times.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Experiment {
     /// Its name in links, which never changes.
     pub id: &'static str,
-    /// What to do, and what to look for.
-    pub text: &'static str,
-    /// The deployment and the switches that it needs, beyond the playground's defaults.
+    /// What to do.
+    pub task: &'static str,
+    /// What to find out.
+    pub question: &'static str,
+    /// The settings that **Show me** uses in place of the playground's.
     pub settings: &'static [(&'static str, &'static str)],
     /// Each action, with what it waits for.
     pub steps: &'static [(Cue, Act)],
+    /// The decisive moment after the last action, at which **Show me** pauses.
+    pub moment: Cue,
+    /// One or two sentences that are true at that moment. What they name is highlighted.
+    pub answer: &'static str,
 }
 
 impl Experiment {
-    /// One that starts from the playground's defaults.
-    pub const fn new(id: &'static str, text: &'static str, steps: &'static [(Cue, Act)]) -> Self {
-        Self { id, text, settings: &[], steps }
-    }
-
-    /// The same with these settings.
-    #[must_use]
-    pub const fn with(self, settings: &'static [(&'static str, &'static str)]) -> Self {
-        Self { settings, ..self }
+    /// When it begins in a playground that opens at `ready_us`. Nobody has to watch the wait for
+    /// its first action.
+    pub const fn begins_us(&self, ready_us: u64) -> u64 {
+        match self.steps {
+            [(Cue::AfterMs(wait_ms), _), ..] => ready_us + *wait_ms * 1_000,
+            _ => ready_us,
+        }
     }
 }
 
-/// What a step waits for.
+/// What a step, or the answer, waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cue {
     /// Nothing, and a user may take their time.

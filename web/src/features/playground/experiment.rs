@@ -2,15 +2,15 @@
 //! With an injected bug, it is the harm that the bug can do.
 
 use view_model::Bug;
-use yew::{Callback, Html, classes, html};
+use yew::{Callback, Html, html};
 
 use crate::ui::intent::{Intent, PlaygroundIntent};
 
 /// One of the experiments of a playground.
 pub(crate) struct Experiment {
     pub(crate) data: &'static system_api::Experiment,
-    /// Whether **Show me** has steps left.
-    pub(crate) is_showing: bool,
+    /// While **Show me** is on its way to the answer, the number of its step and how many it has.
+    pub(crate) progress: Option<(usize, usize)>,
     pub(crate) number: usize,
     pub(crate) count: usize,
     /// Whether the run still has what the user did for an earlier one.
@@ -21,16 +21,28 @@ impl Experiment {
     pub(crate) fn view(&self, intent: &Callback<Intent>) -> Html {
         let send =
             |sent: PlaygroundIntent| intent.reform(move |_| Intent::Playground(sent.clone()));
+        // One element is both buttons, so that it keeps the focus.
+        let (id, class, title, label, pressed) = if self.progress.is_some() {
+            let title = "End the experiment here, and keep this run";
+            ("stop-show", "button", title, "Stop", PlaygroundIntent::StopShow)
+        } else {
+            let title = "Start again, and watch how it is done. Undo returns to your run";
+            ("show-me", "button primary", title, "Show me", PlaygroundIntent::ShowMe)
+        };
         html! {
             <div class="experiment">
-                <button
-                    type="button"
-                    id="next-experiment"
-                    title="Show the next thing to try"
-                    onclick={send(PlaygroundIntent::NextExperiment)}
-                >
-                    { format!("Try {} of {} ›", self.number, self.count) }
-                </button>
+                if let Some((step, steps)) = self.progress {
+                    <b id="show-progress">{ format!("Step {step} of {steps}") }</b>
+                } else {
+                    <button
+                        type="button"
+                        id="next-experiment"
+                        title="Show the next thing to try"
+                        onclick={send(PlaygroundIntent::NextExperiment)}
+                    >
+                        { format!("Try {} of {} ›", self.number, self.count) }
+                    </button>
+                }
                 <p aria-live="polite">
                     if self.needs_new_start {
                         <button type="button" onclick={send(PlaygroundIntent::StartOver)}>
@@ -38,17 +50,9 @@ impl Experiment {
                         </button>
                         { " " }
                     }
-                    { self.data.text }
+                    { format!("{} {}", self.data.task, self.data.question) }
                 </p>
-                <button
-                    type="button"
-                    id="show-me"
-                    class={classes!("button", (!self.is_showing).then_some("primary"))}
-                    title="Start again, and watch how it is done. Undo returns to your run"
-                    onclick={send(PlaygroundIntent::ShowMe)}
-                >
-                    { "Show me" }
-                </button>
+                <button type="button" {id} {class} {title} onclick={send(pressed)}>{ label }</button>
             </div>
         }
     }

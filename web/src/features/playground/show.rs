@@ -1,11 +1,15 @@
-//! **Show me**: performs an experiment through the user's own actions, and points at each first.
+//! **Show me**: performs an experiment through the user's own actions, points at each first, and
+//! pauses on the answer.
 //!
-//! Invariant: it keeps nothing in the run, so Undo, Share and "Why?" cannot tell it from a user.
+//! Invariant: it keeps nothing in the run, so Share and "Why?" cannot tell it from a user.
+//!
+//! Invariant: it acts at the same simulated times at any speed and frame rate, and however the user
+//! moves the playhead meanwhile. So the written answer is true of every run that shows it.
 
-use playback::RunEdit;
+use playback::{RunEdit, Seek};
 use run_format::{Intervention, SavedRun};
 use scene::ActorId;
-use system_api::{Act, Cue, Experiment};
+use system_api::{Act, Experiment};
 use view_model::Selection;
 
 use crate::base::ByAddress;
@@ -20,15 +24,19 @@ const POINTING_MS: f64 = 1_100.0;
 
 /// An experiment that is being shown.
 pub(crate) struct Show {
-    steps_left: &'static [(Cue, Act)],
+    experiment: &'static Experiment,
+    steps_done: usize,
+    /// The time of the next action, or after the last one that of the answer.
+    due_us: u64,
+    /// For how long it has pointed at the next action.
+    pointed_ms: Option<f64>,
+    /// Whether it has paused on the answer since the playhead was last before that.
+    has_answered: bool,
     run: ByAddress<SavedRun>,
-    /// The run's step and time after the last action.
-    step: u64,
-    at_us: u64,
     /// What it has entered. Anything else is the user's.
     interventions: Vec<Intervention>,
-    /// The step at which it points at the next action, and for how long it has.
-    pointing: Option<(u64, f64)>,
+    /// What was selected when it last looked, in the cluster and in the tree.
+    selected: (Option<Selection>, Option<u64>),
 }
 
 /// What a show does with a frame.
@@ -38,77 +46,127 @@ pub(crate) enum Turn {
     Waits,
     /// It points, and simulated time stands still.
     Holds,
-    /// It has changed the selection or the run.
+    /// It has changed the selection or the run, or has paused.
     Acts,
 }
 
 impl Show {
-    /// For a run that has just started with the experiment's settings, and opens at this time.
-    pub(crate) fn new(experiment: &Experiment, pane: &Pane, at_us: u64) -> Self {
-        let run = pane.run.saved.clone();
-        Self {
-            steps_left: experiment.steps,
-            run,
-            step: 0,
-            at_us,
+    /// Begins in a run that has just opened for this experiment, and is ready at `ready_us`.
+    pub(crate) fn new(experiment: &'static Experiment, pane: &Pane, ready_us: u64) -> Self {
+        let mut show = Self {
+            experiment,
+            steps_done: 0,
+            due_us: ready_us,
+            pointed_ms: None,
+            has_answered: false,
+            run: pane.run.saved.clone(),
             interventions: Vec::new(),
-            pointing: None,
-        }
+            selected: (None, None),
+        };
+        show.schedule(pane);
+        show
     }
 
-    pub(crate) const fn has_ended(&self) -> bool {
-        self.steps_left.is_empty()
+    /// The number of the action that it points at or has made last, and how many there are. `None`
+    /// once it has given its answer.
+    pub(crate) fn progress(&self) -> Option<(usize, usize)> {
+        let begun = self.steps_done + usize::from(self.pointed_ms.is_some());
+        // Without an action, the only step is to watch.
+        (!self.has_answered).then_some((begun.max(1), self.experiment.steps.len().max(1)))
     }
 
-    /// Whether the user has changed the run, or has selected something to act on.
+    /// Whether the user has changed the run.
     pub(crate) fn is_taken_over(&self, pane: &Pane) -> bool {
-        let pointed_at = pane.lit.and_then(|act| selection(act, pane));
-        self.run != pane.run.saved
-            || self.interventions != pane.run.simulation.interventions()
-            || pane.selection != pointed_at
+        self.run != pane.run.saved || self.interventions != pane.run.simulation.interventions()
     }
 
+    /// Pauses for a user who looks at something, and shows the answer only at its moment.
+    pub(crate) fn follow(&mut self, session: &mut Session, fx: &mut Effects) {
+        let pane = &mut session.runs.active;
+        if self.note_selection(pane) && !self.has_answered {
+            (self.pointed_ms, pane.lit) = (None, None);
+            if pane.has_selection() {
+                session.pause(fx);
+            }
+        }
+        let is_at_answer = self.has_answered
+            && session.at_us() == self.due_us
+            && !session.player.will_play()
+            && !session.player.has_stepped();
+        session.runs.active.answered = is_at_answer.then_some(self.experiment);
+    }
+
+    /// Takes its turn in a frame of playback.
     pub(crate) fn tick(
         &mut self,
         elapsed_ms: f64,
         session: &mut Session,
         fx: &mut Effects,
     ) -> Turn {
-        let Some((&(cue, act), later)) = self.steps_left.split_first() else { return Turn::Waits };
-        let pane = &mut session.runs.active;
-        let step = pane.data.frame.position.step;
-        match &mut self.pointing {
-            // The user has stepped away, so the cue has to come again.
-            Some((pointed_at, _)) if *pointed_at != step => {
-                self.pointing = None;
-                point(None, pane, fx);
+        if session.at_us() < self.due_us {
+            self.has_answered = false;
+            if self.pointed_ms.take().is_none() {
+                session.player.limit_us = Some(self.due_us);
+                return Turn::Waits;
             }
-            Some((_, pointed_ms)) if *pointed_ms + elapsed_ms < POINTING_MS => {
-                *pointed_ms += elapsed_ms;
+            // The user has gone back, so the cue has to come again.
+            self.point_at(None, session, fx);
+            return Turn::Acts;
+        }
+        match (self.experiment.steps.get(self.steps_done), self.pointed_ms) {
+            (None, _) if self.has_answered => return Turn::Waits,
+            (None, _) => {
+                arrive(self.due_us, session, fx);
+                self.point_at(None, session, fx);
+                session.pause(fx);
+                self.has_answered = true;
+            }
+            (Some(&(_, act)), None) => {
+                self.point_at(Some(act), session, fx);
+                self.pointed_ms = Some(0.0);
+            }
+            (Some(_), Some(pointed_ms)) if pointed_ms + elapsed_ms < POINTING_MS => {
+                self.pointed_ms = Some(pointed_ms + elapsed_ms);
                 return Turn::Holds;
             }
-            Some(_) => {
+            (Some(&(_, act)), Some(_)) => {
+                // The user may have moved the playhead, and with it what the node offers.
+                arrive(self.due_us, session, fx);
+                self.point_at(Some(act), session, fx);
                 perform(act, session, fx);
-                let pane = &mut session.runs.active;
-                point(None, pane, fx);
-                self.steps_left = later;
-                self.step = pane.position().step;
-                self.at_us = pane.position().at_us;
-                self.interventions = pane.run.simulation.interventions();
-                self.pointing = None;
+                self.point_at(None, session, fx);
+                self.pointed_ms = None;
+                self.steps_done += 1;
+                self.schedule(&session.runs.active);
             }
-            // After a rewind, the run first repeats the actions that it has.
-            None if self.step <= step
-                && self.at_us <= pane.data.frame.position.at_us
-                && pane.run.simulation.has_reached(cue, self.at_us) =>
-            {
-                self.pointing = Some((step, 0.0));
-                point(Some(act), pane, fx);
-            }
-            None => return Turn::Waits,
         }
         Turn::Acts
     }
+
+    /// Notes the run as it has left it, and finds the time of its next turn.
+    fn schedule(&mut self, pane: &Pane) {
+        let step = self.experiment.steps.get(self.steps_done);
+        let cue = step.map_or(self.experiment.moment, |(cue, _)| *cue);
+        self.due_us = pane.run.simulation.time_of(cue, self.due_us);
+        self.interventions = pane.run.simulation.interventions();
+    }
+
+    fn point_at(&mut self, act: Option<Act>, session: &mut Session, fx: &mut Effects) {
+        point(act, &mut session.runs.active, fx);
+        self.note_selection(&session.runs.active);
+    }
+
+    /// Returns whether the selection has changed.
+    fn note_selection(&mut self, pane: &Pane) -> bool {
+        let selected = (pane.selection.clone(), pane.tree_node);
+        std::mem::replace(&mut self.selected, selected) != self.selected
+    }
+}
+
+/// Moves the playhead behind all that happens at this time.
+pub(crate) fn arrive(at_us: u64, session: &mut Session, fx: &mut Effects) {
+    session.seek(Seek::To(at_us), fx);
+    session.finish_seek(fx);
 }
 
 /// Selects the node of an action, and lights its button.

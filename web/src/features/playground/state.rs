@@ -24,7 +24,7 @@ use crate::ui::effect::Effects;
 #[derive(Default)]
 pub(crate) struct Playgrounds {
     pub(crate) autopilot: Autopilot,
-    /// It stays after its last step, until the user acts or turns to another experiment.
+    /// It stays after its answer, until the user acts or turns to another experiment.
     pub(crate) show: Option<Show>,
     /// What dragging does while one is presented.
     pub(crate) drag: Drag,
@@ -64,21 +64,18 @@ impl Playgrounds {
         self.used_run = pane.data.frame.can_undo.then(|| pane.run.saved.clone());
     }
 
-    fn end_show(&mut self, pane: &mut Pane) {
-        self.show = None;
-        pane.lit = None;
+    pub(crate) fn end_show(&mut self, pane: &mut Pane) {
+        (self.show, pane.lit, pane.answered) = (None, None, None);
     }
 
     /// Ends what the page does by itself, once the user has taken over.
-    pub(crate) fn follow(&mut self, session: &mut Session) {
+    pub(crate) fn follow(&mut self, session: &mut Session, fx: &mut Effects) {
         self.autopilot.follow(session);
-        let pane = &mut session.runs.active;
-        if self
-            .show
-            .as_ref()
-            .is_some_and(|show| show.is_taken_over(pane) || self.autopilot.has_chaos())
-        {
-            self.end_show(pane);
+        let Some(show) = &mut self.show else { return };
+        if show.is_taken_over(&session.runs.active) || self.autopilot.has_chaos() {
+            self.end_show(&mut session.runs.active);
+        } else {
+            show.follow(session, fx);
         }
     }
 
@@ -131,7 +128,7 @@ impl Playgrounds {
             self.used_run.as_ref() == Some(&run.saved) && pane.data.frame.can_undo;
         Experiment {
             data: &playground.experiments[index],
-            is_showing: self.show.as_ref().is_some_and(|show| !show.has_ended()),
+            progress: self.show.as_ref().and_then(Show::progress),
             number: index + 1,
             count,
             needs_new_start,

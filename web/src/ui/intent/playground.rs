@@ -15,6 +15,8 @@ pub(crate) enum PlaygroundIntent {
     NextExperiment,
     /// Starts again, and performs it.
     ShowMe,
+    /// Ends that, and pauses.
+    StopShow,
     /// Presses the system's button with this id.
     Button(&'static str),
     /// Starts again without the injected bug.

@@ -1,5 +1,6 @@
 //! What a user does in the playgrounds, frame by frame.
 
+mod answers;
 mod compatibility;
 mod experiments;
 mod given;
@@ -89,8 +90,7 @@ impl User {
         let frame =
             AnimationFrame { elapsed_ms: FRAME_MS, started_ms: NOW_MS.get(), budget_ms: None };
         self.act(|page, fx| {
-            if page.playgrounds.tick(FRAME_MS, &mut page.session, fx)
-                == crate::features::playground::show::Turn::Waits
+            if page.tick_playground(FRAME_MS, fx) == crate::features::playground::show::Turn::Waits
             {
                 page.session.tick(frame, fx);
             }
@@ -454,4 +454,16 @@ fn text_alternative_leaves_out_spares() {
     let text = render::text::paint(&user.0.pane().data.frame.scene);
     assert!(text.contains("on 5 of 5 servers"), "{text}");
     assert!(!text.contains("node 5") && !text.contains("Non-members"), "{text}");
+}
+
+#[test]
+fn holder_of_a_lock_unlocks_and_a_leader_resigns() {
+    for (label, way_out) in [("Lock", "Unlock"), ("Campaign", "Resign")] {
+        let mut user = User::play("etcd");
+        user.press("c1", label);
+        (0..20).for_each(|_| user.frame());
+        let pane = user.0.pane();
+        let panel = render::tree::panel(&pane.data.frame.scene).unwrap();
+        assert_eq!(crate::pane::tree::way_out(panel, pane.selected_actor().unwrap()), way_out);
+    }
 }

@@ -125,12 +125,13 @@ impl FreePace {
         self.stretch().0
     }
 
-    /// Plays for `passed_ms`, or until `has_time` returns false. Returns why the run stopped, if
-    /// that matters.
+    /// Plays for `passed_ms`, but not beyond `limit_us`, or until `has_time` returns false. Returns
+    /// why the run stopped, if that matters.
     pub fn advance(
         &mut self,
         simulation: &mut Simulation,
         passed_ms: f64,
+        limit_us: u64,
         has_time: &mut dyn FnMut() -> bool,
     ) -> Option<StopReason> {
         self.follow_headlines(simulation, passed_ms);
@@ -138,7 +139,7 @@ impl FreePace {
         loop {
             self.look_ahead(simulation, has_time);
             let (speed, end_us) = self.stretch();
-            let frame_end_us = self.at_us + speed * left_ms;
+            let frame_end_us = (self.at_us + speed * left_ms).min(to_float(limit_us));
             let target_us = frame_end_us.min(end_us).max(self.at_us);
             let played = simulation.advance(to_integer(target_us), simulation.steps_per_slice());
             let has_arrived = matches!(played.stop, StopReason::Reached | StopReason::Idle);

@@ -1,7 +1,7 @@
-//! The free run of the playground. `web/src/workspace/playground/tests/experiments.rs` performs its experiments.
+//! The free run of the playground. `web/src/workspace/playground/tests/answers.rs` checks its answers.
 
 use system_api::Act::{Crash, Pause, Press};
-use system_api::Cue::{AfterMs, Leads, Then};
+use system_api::Cue::{AfterMs, Answered, Leads, Then};
 use system_api::{Experiment, Playground, Switch};
 
 pub(crate) const PLAYGROUND: Playground = Playground {
@@ -16,37 +16,57 @@ pub(crate) const PLAYGROUND: Playground = Playground {
 };
 
 const EXPERIMENTS: &[Experiment] = &[
-    Experiment::new(
-        "write",
-        "Let c1 write. Which servers get the value?",
-        &[(Then, Press("c1", "Write"))],
-    ),
-    Experiment::new(
-        "watch",
-        "Let c2 watch x, and then let c1 write it.",
-        &[(Then, Press("c2", "Watch")), (AfterMs(40), Press("c1", "Write"))],
-    ),
-    Experiment::new(
-        "lease-expiry",
-        "Let both clients campaign. Crash the one that leads. How long does the other wait?",
-        &[
+    Experiment {
+        id: "write",
+        task: "Let c1 write.",
+        question: "How many servers must have the value before it is committed?",
+        settings: &[],
+        steps: &[(Then, Press("c1", "Write"))],
+        moment: AfterMs(55),
+        answer: "A majority. s1 committed x = 7 as soon as 2 of 3 servers had it in their logs.",
+    },
+    Experiment {
+        id: "watch",
+        task: "Let c2 watch x, and then let c1 write it.",
+        question: "How does c2 learn of the write?",
+        settings: &[],
+        steps: &[(Then, Press("c2", "Watch")), (AfterMs(40), Press("c1", "Write"))],
+        moment: AfterMs(71),
+        answer: "s2 has sent c2 an event with x = 7, after the commit. c2 did not have to ask again.",
+    },
+    Experiment {
+        id: "lease-expiry",
+        task: "Let c1 campaign, and then c2. Crash c1.",
+        question: "How long does c2 wait?",
+        settings: &[],
+        steps: &[
             (Then, Press("c1", "Campaign")),
             (Leads("c1"), Press("c2", "Campaign")),
             (AfterMs(200), Crash("c1")),
         ],
-    ),
-    Experiment::new(
-        "paused-leader",
-        "Let both clients campaign. Pause the one that leads, until its lease has expired.",
-        &[
+        moment: Leads("c2"),
+        answer: "c2 waited 10 s, because the key of c1 stayed until its lease expired.",
+    },
+    Experiment {
+        id: "paused-leader",
+        task: "Let c1 campaign, and then c2. Pause c1.",
+        question: "Who leads once c1's lease has expired?",
+        settings: &[],
+        steps: &[
             (Then, Press("c1", "Campaign")),
             (Leads("c1"), Press("c2", "Campaign")),
             (AfterMs(200), Pause("c1")),
         ],
-    ),
-    Experiment::new(
-        "no-quorum",
-        "Crash two servers, and let c1 write.",
-        &[(Then, Crash("s1")), (Then, Crash("s2")), (Then, Press("c1", "Write"))],
-    ),
+        moment: Leads("c2"),
+        answer: "c2 does. But c1 is paused and does not know, so both believe that they lead.",
+    },
+    Experiment {
+        id: "no-quorum",
+        task: "Crash two servers, and let c1 write.",
+        question: "Does the write succeed?",
+        settings: &[],
+        steps: &[(Then, Crash("s1")), (Then, Crash("s2")), (Then, Press("c1", "Write"))],
+        moment: Answered("c1"),
+        answer: "No. c1 gets an error, and s3 alone is no majority, so it can commit nothing.",
+    },
 ];

@@ -1,7 +1,7 @@
-//! The free run of the playground. `web/src/workspace/playground/tests/experiments.rs` performs its experiments.
+//! The free run of the playground. `web/src/workspace/playground/tests/answers.rs` checks its answers.
 
 use system_api::Act::{Crash, Cut, Press, Restart};
-use system_api::Cue::{Answered, Then};
+use system_api::Cue::{AfterMs, Answered, Leads, Then};
 use system_api::{Button, Experiment, Playground, Switch};
 
 pub(crate) const PLAYGROUND: Playground = Playground {
@@ -25,28 +25,48 @@ pub(crate) const PLAYGROUND: Playground = Playground {
 };
 
 const EXPERIMENTS: &[Experiment] = &[
-    Experiment::new(
-        "write",
-        "Let c1 write twice. Does the leader repeat phase 1?",
-        &[(Then, Press("c1", "Write")), (Answered("c1"), Press("c1", "Write"))],
-    ),
-    Experiment::new(
-        "leader-crash",
-        "Let c1 write. Crash the leader, and let c1 write again.",
-        &[
+    Experiment {
+        id: "write",
+        task: "Let c1 write twice.",
+        question: "Does the leader repeat phase 1?",
+        settings: &[],
+        steps: &[(Then, Press("c1", "Write")), (Answered("c1"), Press("c1", "Write"))],
+        moment: Answered("c1"),
+        answer: "No. s1 ran phase 1 once, to become the leader. x = 7 and x = 8 needed only phase 2.",
+    },
+    Experiment {
+        id: "leader-crash",
+        task: "Let c1 write. Crash the leader, and let c1 write again.",
+        question: "Is the first write lost?",
+        settings: &[],
+        steps: &[
             (Then, Press("c1", "Write")),
             (Answered("c1"), Crash("s1")),
             (Then, Press("c1", "Write")),
         ],
-    ),
-    Experiment::new(
-        "catch-up",
-        "Crash a follower, and let c1 write. Restart the follower. How does it get the value?",
-        &[(Then, Crash("s3")), (Then, Press("c1", "Write")), (Answered("c1"), Restart("s3"))],
-    ),
-    Experiment::new(
-        "minority",
-        "Cut off the leader with c1, and let c1 write.",
-        &[(Then, Cut(&["s1", "c1"])), (Then, Press("c1", "Write"))],
-    ),
+        moment: Answered("c1"),
+        answer: "No. The new leader s2 has kept x = 7 in slot 3, and has put x = 8 in slot 4.",
+    },
+    Experiment {
+        id: "catch-up",
+        task: "Crash the follower s3, and let c1 write. Restart s3.",
+        question: "How does s3 get the value?",
+        settings: &[],
+        steps: &[
+            (Then, Crash("s3")),
+            (Then, Press("c1", "Write")),
+            (Answered("c1"), Restart("s3")),
+        ],
+        moment: AfterMs(66),
+        answer: "From the leader. s1 has sent s3 the chosen x = 7 of slot 3, with no new vote.",
+    },
+    Experiment {
+        id: "minority",
+        task: "Cut off the leader with c1, and let c1 write.",
+        question: "Does the write succeed?",
+        settings: &[],
+        steps: &[(Then, Cut(&["s1", "c1"])), (Then, Press("c1", "Write"))],
+        moment: Leads("s2"),
+        answer: "No. Only s1 has accepted x = 7, which is no majority. The other two have elected s2.",
+    },
 ];

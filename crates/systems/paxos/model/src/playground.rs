@@ -1,7 +1,7 @@
-//! The free run of the playground. `web/src/workspace/playground/tests/experiments.rs` performs its experiments.
+//! The free run of the playground. `web/src/workspace/playground/tests/answers.rs` checks its answers.
 
 use system_api::Act::{Crash, Press, Restart};
-use system_api::Cue::{Answered, AtOnce, Then};
+use system_api::Cue::{AfterMs, Answered, AtOnce, Then};
 use system_api::{Experiment, Playground};
 
 pub(crate) const PLAYGROUND: Playground = Playground {
@@ -14,34 +14,54 @@ pub(crate) const PLAYGROUND: Playground = Playground {
 };
 
 const EXPERIMENTS: &[Experiment] = &[
-    Experiment::new(
-        "one-value",
-        "Let c1 propose a value. Who accepts it?",
-        &[(Then, Press("c1", "Propose"))],
-    ),
-    Experiment::new(
-        "second-value",
-        "Let c1 propose a value. Once it is chosen, let c2 propose another.",
-        &[(Then, Press("c1", "Propose")), (Answered("c1"), Press("c2", "Propose"))],
-    ),
-    Experiment::new(
-        "adoption",
-        "Crash p2, and let c1 propose. Then pause, restart p2, and let c2 propose. What must p2 propose?",
-        &[
+    Experiment {
+        id: "one-value",
+        task: "Let c1 propose.",
+        question: "When is its value chosen?",
+        settings: &[],
+        steps: &[(Then, Press("c1", "Propose"))],
+        moment: AfterMs(61),
+        answer: "As soon as a majority has accepted it. For pizza, a2 and a3 are that majority.",
+    },
+    Experiment {
+        id: "second-value",
+        task: "Let c1 propose a value. Once it is chosen, let c2 propose another.",
+        question: "Can a second value replace the first?",
+        settings: &[],
+        steps: &[(Then, Press("c1", "Propose")), (Answered("c1"), Press("c2", "Propose"))],
+        moment: Answered("c2"),
+        answer: "No. A chosen value never changes: c2 proposed sushi, and learns pizza.",
+    },
+    Experiment {
+        id: "adoption",
+        task: "Crash p2, and let c1 propose. Then pause, restart p2, and let c2 propose.",
+        question: "What must p2 propose?",
+        settings: &[],
+        steps: &[
             (Then, Crash("p2")),
             (Then, Press("c1", "Propose")),
             (Answered("c1"), Restart("p2")),
             (AtOnce, Press("c2", "Propose")),
         ],
-    ),
-    Experiment::new(
-        "race",
-        "Pause the run, let both clients propose, and play on. Which value wins?",
-        &[(Then, Press("c1", "Propose")), (AtOnce, Press("c2", "Propose"))],
-    ),
-    Experiment::new(
-        "no-quorum",
-        "Crash two acceptors, and let c1 propose.",
-        &[(Then, Crash("a1")), (Then, Crash("a2")), (Then, Press("c1", "Propose"))],
-    ),
+        moment: AfterMs(39),
+        answer: "p2 must propose pizza, and not sushi, because a1 reports that it has accepted pizza.",
+    },
+    Experiment {
+        id: "race",
+        task: "Pause the run, let both clients propose, and play on.",
+        question: "Which value wins?",
+        settings: &[],
+        steps: &[(Then, Press("c1", "Propose")), (AtOnce, Press("c2", "Propose"))],
+        moment: Answered("c1"),
+        answer: "The value sushi, because ballot 1.2 was higher than ballot 1.1. c1 and c2 both learn it.",
+    },
+    Experiment {
+        id: "no-quorum",
+        task: "Crash two acceptors, and let c1 propose.",
+        question: "Is a value chosen?",
+        settings: &[],
+        steps: &[(Then, Crash("a1")), (Then, Crash("a2")), (Then, Press("c1", "Propose"))],
+        moment: AfterMs(288),
+        answer: "No. Only a3 has promised, and p1 needs 2 of 3 acceptors. It can only try again.",
+    },
 ];

@@ -1,7 +1,7 @@
-//! The free run of the playground. `web/src/workspace/playground/tests/experiments.rs` performs its experiments.
+//! The free run of the playground. `web/src/workspace/playground/tests/answers.rs` checks its answers.
 
 use system_api::Act::{Crash, Press};
-use system_api::Cue::Then;
+use system_api::Cue::{Answered, Leads, Then};
 use system_api::{Experiment, Playground, Switch};
 
 pub(crate) const PLAYGROUND: Playground = Playground {
@@ -15,34 +15,54 @@ pub(crate) const PLAYGROUND: Playground = Playground {
 };
 
 const EXPERIMENTS: &[Experiment] = &[
-    Experiment::new(
-        "write",
-        "Let c1 write, and follow the three phases. How many replies does it need?",
-        &[(Then, Press("c1", "Write"))],
-    ),
-    Experiment::new(
-        "lying-backup",
-        "Make one backup lie, and let c1 write.",
-        &[(Then, Press("s2", "Lie")), (Then, Press("c1", "Write"))],
-    ),
-    Experiment::new(
-        "view-change",
-        "Crash the primary, and let c1 write. Who takes over?",
-        &[(Then, Crash("s1")), (Then, Press("c1", "Write"))],
-    ),
-    Experiment::new(
-        "lying-primary",
-        "Make the primary lie, and let c1 write.",
-        &[(Then, Press("s1", "Lie")), (Then, Press("c1", "Write"))],
-    ),
-    Experiment::new(
-        "two-liars",
-        "Make two backups lie, and crash the third. Let c1 write. Is it fooled?",
-        &[
+    Experiment {
+        id: "write",
+        task: "Let c1 write, and follow the three phases.",
+        question: "How many matching replies does c1 need?",
+        settings: &[],
+        steps: &[(Then, Press("c1", "Write"))],
+        moment: Answered("c1"),
+        answer: "c1 needs two, which is f + 1. At most one of four lies, so one of the two is honest.",
+    },
+    Experiment {
+        id: "lying-backup",
+        task: "Make one backup lie, and let c1 write.",
+        question: "Is c1 fooled?",
+        settings: &[],
+        steps: &[(Then, Press("s2", "Lie")), (Then, Press("c1", "Write"))],
+        moment: Answered("c1"),
+        answer: "No. s2 is alone with its wrong reply, and c1 has waited for two replies that match.",
+    },
+    Experiment {
+        id: "view-change",
+        task: "Crash the primary, and let c1 write.",
+        question: "Who takes over?",
+        settings: &[],
+        steps: &[(Then, Crash("s1")), (Then, Press("c1", "Write"))],
+        moment: Leads("s2"),
+        answer: "s2, the primary of view 1. The backups timed out on the request, and changed the view.",
+    },
+    Experiment {
+        id: "lying-primary",
+        task: "Make the primary lie, and let c1 write.",
+        question: "Do the backups follow a lying primary?",
+        settings: &[],
+        steps: &[(Then, Press("s1", "Lie")), (Then, Press("c1", "Write"))],
+        moment: Answered("c1"),
+        answer: "No. They refused the wrong digest from s1, and made s2 the primary for the write.",
+    },
+    Experiment {
+        id: "two-liars",
+        task: "Make two backups lie, and crash the third. Let c1 write.",
+        question: "Is c1 fooled?",
+        settings: &[],
+        steps: &[
             (Then, Press("s2", "Lie")),
             (Then, Press("s3", "Lie")),
             (Then, Crash("s4")),
             (Then, Press("c1", "Write")),
         ],
-    ),
+        moment: Answered("c1"),
+        answer: "Yes. c1 accepts the same wrong reply from s2 and s3. Four replicas tolerate one liar.",
+    },
 ];

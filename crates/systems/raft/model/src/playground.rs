@@ -1,9 +1,9 @@
-//! The free run of the playground. `web/src/workspace/playground/tests/experiments.rs` performs its experiments.
+//! The free run of the playground. `web/src/workspace/playground/tests/answers.rs` checks its answers.
 
 use protocol::{NodeId, NodeSet, majority};
 use sim::World;
 use system_api::Act::{Crash, Cut, HealAll, Press, Restart};
-use system_api::Cue::{Answered, AtOnce, Leads, Then};
+use system_api::Cue::{AfterMs, Answered, AtOnce, Leads, Then};
 use system_api::{
     Act, Button, Cluster, ClusterButton, Cue, Experiment, Membership, Playground, Role, Switch,
     outage,
@@ -47,61 +47,93 @@ pub(crate) const PLAYGROUND: Playground = Playground {
     ..Playground::PLAIN
 };
 
-/// By then the first leader has committed its no-op.
-const ELECTED: Cue = Cue::AfterMs(240);
+/// By then the first leader has committed its no-op. An experiment that waits for it begins there.
+const ELECTED: Cue = AfterMs(240);
 
 const EXPERIMENTS: &[Experiment] = &[
-    Experiment::new("election", "Watch the first election. Who wins it?", &[]),
-    Experiment::new(
-        "leader-crash",
-        "Let c1 write. Crash the leader, and let c1 write again.",
-        &[
+    Experiment {
+        id: "election",
+        task: "Watch the timers run down.",
+        question: "Who wins the first election?",
+        settings: &[],
+        steps: &[],
+        moment: Leads("s1"),
+        answer: "s1 wins. It timed out first, and its 3 of 5 votes are a majority.",
+    },
+    Experiment {
+        id: "leader-crash",
+        task: "Let c1 write. Crash the leader, and let c1 write again.",
+        question: "Is the first write lost?",
+        settings: &[],
+        steps: &[
             (ELECTED, Press("c1", "Write")),
             (Answered("c1"), Crash("s1")),
             (Then, Press("c1", "Write")),
         ],
-    ),
-    Experiment::new(
-        "minority",
-        "Cut off the leader with one follower and one client. Write on both sides. When one write succeeds, heal.",
-        &[
+        moment: Answered("c1"),
+        answer: "No. The new leader s5 already had x = 7 as entry 2, and has committed x = 8 after it.",
+    },
+    Experiment {
+        id: "minority",
+        task: "Cut off s1, s5 and c1, and write on both sides. Heal once c2 has its reply.",
+        question: "Which write survives?",
+        settings: &[],
+        steps: &[
             (ELECTED, Cut(&["s1", "s5", "c1"])),
             (Then, Press("c1", "Write")),
             (Then, Press("c2", "Write")),
             (Answered("c2"), HealAll),
         ],
-    ),
-    Experiment::new(
-        "timeout",
-        "Time out a follower. Does it win the votes?",
-        &[(ELECTED, Press("s4", "Time out"))],
-    ),
-    Experiment::new(
-        "split-vote",
-        "Split the vote. What ends the tie?",
-        &[(ELECTED, Act::Button(SPLIT_VOTE.id))],
-    ),
-    Experiment::new(
-        "stale-candidate",
-        "Crash a follower, and write. Pause, restart it, time it out, and play. Can it win?",
-        &[
+        moment: AfterMs(20),
+        answer: "Only x = 8, which a majority had. s1 and s5 discard x = 7, so c1 must send it again.",
+    },
+    Experiment {
+        id: "timeout",
+        task: "Time out the follower s4.",
+        question: "Can s4 depose a healthy leader?",
+        settings: &[],
+        steps: &[(ELECTED, Press("s4", "Time out"))],
+        moment: Leads("s4"),
+        answer: "Yes. Its higher term made s1 step down, and a majority has elected s4 for term 2.",
+    },
+    Experiment {
+        id: "split-vote",
+        task: "Split the vote.",
+        question: "What ends the tie?",
+        settings: &[],
+        steps: &[(ELECTED, Act::Button(SPLIT_VOTE.id))],
+        moment: Leads("s2"),
+        answer: "The random timeouts. Nobody won term 2, but s2 timed out first, and wins term 3.",
+    },
+    Experiment {
+        id: "stale-candidate",
+        task: "Crash s4, and write. Pause, restart s4, time it out, and play.",
+        question: "Can s4 win the election?",
+        settings: &[],
+        steps: &[
             (ELECTED, Crash("s4")),
             (Then, Press("c1", "Write")),
             (Answered("c1"), Restart("s4")),
             (AtOnce, Press("s4", "Time out")),
         ],
-    ),
-    Experiment::new(
-        "log-repair",
-        "Crash a follower, and write twice. Time out another. Once that leads, restart the first, and watch nextIndex.",
-        &[
+        moment: AfterMs(32),
+        answer: "No. s4 lacks the committed x = 7, so all other servers refuse to vote for it.",
+    },
+    Experiment {
+        id: "log-repair",
+        task: "Crash s4, and write twice. Time out s2. Once that leads, restart s4.",
+        question: "How does s4 catch up?",
+        settings: &[],
+        steps: &[
             (ELECTED, Crash("s4")),
             (Then, Press("c1", "Write")),
             (Then, Press("c1", "Write")),
             (Answered("c1"), Press("s2", "Time out")),
             (Leads("s2"), Restart("s4")),
         ],
-    ),
+        moment: AfterMs(61),
+        answer: "s2 lowered nextIndex from 4 to 2, until the logs matched, and sent s4 entries 2 to 4.",
+    },
 ];
 
 const SPLIT_VOTE: ClusterButton = ClusterButton {

@@ -1,7 +1,7 @@
-//! The free run of the playground. `web/src/workspace/playground/tests/experiments.rs` performs its experiments.
+//! The free run of the playground. `web/src/workspace/playground/tests/answers.rs` checks its answers.
 
 use system_api::Act::{Crash, Cut, Pause, Press, Resume};
-use system_api::Cue::{Leads, Stored, Then};
+use system_api::Cue::{AfterMs, Leads, Stored, Then};
 use system_api::{Experiment, Playground, Switch};
 
 const FENCING: Switch = Switch {
@@ -29,48 +29,67 @@ pub(crate) const PLAYGROUND: Playground = Playground {
 };
 
 const EXPERIMENTS: &[Experiment] = &[
-    Experiment::new(
-        "lock",
-        "Let c1 acquire the lock. Watch it write, and release the lock.",
-        &[(Then, Press("c1", "Acquire"))],
-    ),
-    Experiment::new(
-        "holder-crash",
-        "Let c1 acquire the lock, and crash it. Let c2 ask for it. How long does c2 wait?",
-        &[
+    Experiment {
+        id: "lock",
+        task: "Let c1 acquire the lock.",
+        question: "Where is the lock kept?",
+        settings: &[],
+        steps: &[(Then, Press("c1", "Acquire"))],
+        moment: Leads("c1"),
+        answer: "In a key on s1. The key expires after 10 s, unless c1 releases it first.",
+    },
+    Experiment {
+        id: "holder-crash",
+        task: "Let c1 acquire the lock, and crash it. Let c2 ask for it.",
+        question: "How long does c2 wait?",
+        settings: &[],
+        steps: &[
             (Then, Press("c1", "Acquire")),
             (Leads("c1"), Crash("c1")),
             (Then, Press("c2", "Acquire")),
         ],
-    ),
-    Experiment::new(
-        "paused-holder",
-        "Let c1 acquire the lock, and pause it. Let c2 ask for it, and wait for c1's key to expire.",
-        &[
+        moment: Leads("c2"),
+        answer: "c2 waited 13 s: 10 s for the key of c1 to expire, and then for its own next attempt.",
+    },
+    Experiment {
+        id: "paused-holder",
+        task: "Let c1 acquire the lock, and pause it. Let c2 ask for it.",
+        question: "Who holds the lock once c1's key has expired?",
+        settings: &[],
+        steps: &[
             (Then, Press("c1", "Acquire")),
             (Leads("c1"), Pause("c1")),
             (Then, Press("c2", "Acquire")),
         ],
-    ),
-    Experiment::new(
-        "fencing",
-        "Switch Fencing on, and do the same. Wait until c2 has written, and resume c1. Can it write?",
-        &[
+        moment: Leads("c2"),
+        answer: "c2 does. But c1 is paused and does not know, so both believe that they hold the lock.",
+    },
+    Experiment {
+        id: "fencing",
+        task: "Switch Fencing on, and do the same. Wait until c2 has written, and resume c1.",
+        question: "Can c1 write?",
+        settings: &[("fencing", "on")],
+        steps: &[
             (Then, Press("c1", "Acquire")),
             (Leads("c1"), Pause("c1")),
             (Then, Press("c2", "Acquire")),
             (Stored("c2"), Resume("c1")),
         ],
-    )
-    .with(&[("fencing", "on")]),
-    Experiment::new(
-        "failover",
-        "Choose Sentinel, and cut off the master with c1. After the failover, let c2 and c1 acquire.",
-        &[
+        moment: AfterMs(15),
+        answer: "No. db1 has seen token 2 from c2, so it rejects the write of c1 with token 1.",
+    },
+    Experiment {
+        id: "failover",
+        task: "Choose Sentinel. Cut off the master with c1. After the failover, let both acquire.",
+        question: "Who gets the lock?",
+        // Nothing moves while the Sentinels wait for s1, or while c2 waits to try the new master.
+        settings: &[("deployment", "sentinel"), ("down-after", "200ms"), ("retry-delay", "100ms")],
+        steps: &[
             (Then, Cut(&["s1", "c1"])),
             (Leads("s2"), Press("c2", "Acquire")),
             (Then, Press("c1", "Acquire")),
         ],
-    )
-    .with(&[("deployment", "sentinel")]),
+        moment: Leads("c2"),
+        answer: "Both do. c1 has it from the old master s1, and c2 from the new master s2.",
+    },
 ];

@@ -1,7 +1,7 @@
-//! The free run of the playground. `web/src/workspace/playground/tests/experiments.rs` performs its experiments.
+//! The free run of the playground. `web/src/workspace/playground/tests/answers.rs` checks its answers.
 
 use system_api::Act::{Crash, Isolate, Press};
-use system_api::Cue::Then;
+use system_api::Cue::{AfterMs, Then};
 use system_api::{Experiment, Playground};
 
 pub(crate) const PLAYGROUND: Playground = Playground {
@@ -15,24 +15,40 @@ pub(crate) const PLAYGROUND: Playground = Playground {
 };
 
 const EXPERIMENTS: &[Experiment] = &[
-    Experiment::new(
-        "deregister",
-        "Deregister an instance. How soon do the callers drop it?",
-        &[(Then, Press("i1", "Deregister"))],
-    ),
-    Experiment::new(
-        "instance-crash",
-        "Crash an instance. For how long do the callers keep trying it?",
-        &[(Then, Crash("i1"))],
-    ),
-    Experiment::new(
-        "failing-instance",
-        "Let an instance fail its calls. Does the registry notice?",
-        &[(Then, Press("i1", "Fail"))],
-    ),
-    Experiment::new(
-        "isolated-registry",
-        "Isolate the registry. It expires every instance: do calls still succeed?",
-        &[(Then, Isolate("r1"))],
-    ),
+    Experiment {
+        id: "deregister",
+        task: "Deregister the instance i1.",
+        question: "How soon do the callers drop i1?",
+        settings: &[],
+        steps: &[(Then, Press("i1", "Deregister"))],
+        moment: AfterMs(18_639),
+        answer: "Only with their next list: c1 after 14 s, and c2 after 19 s. r1 dropped i1 at once.",
+    },
+    Experiment {
+        id: "instance-crash",
+        task: "Crash the instance i1.",
+        question: "For how long do the callers keep trying i1?",
+        settings: &[],
+        steps: &[(Then, Crash("i1"))],
+        moment: AfterMs(48_645),
+        answer: "For up to 49 s. r1 noticed after 32 s, and c1 and c2 only with their next list.",
+    },
+    Experiment {
+        id: "failing-instance",
+        task: "Let an instance fail its calls.",
+        question: "Does the registry notice?",
+        settings: &[],
+        steps: &[(Then, Press("i1", "Fail"))],
+        moment: AfterMs(3_232),
+        answer: "No. The heartbeats of i1 still arrive, so r1 keeps listing it while its calls fail.",
+    },
+    Experiment {
+        id: "isolated-registry",
+        task: "Isolate the registry, so that it expires every instance.",
+        question: "Do calls still succeed?",
+        settings: &[],
+        steps: &[(Then, Isolate("r1"))],
+        moment: AfterMs(32_200),
+        answer: "Yes. r1 has no healthy instance left, but c1 and c2 go on with their cached lists.",
+    },
 ];

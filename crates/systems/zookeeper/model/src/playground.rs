@@ -1,7 +1,7 @@
-//! The free run of the playground. `web/src/workspace/playground/tests/experiments.rs` performs its experiments.
+//! The free run of the playground. `web/src/workspace/playground/tests/answers.rs` checks its answers.
 
 use system_api::Act::{Crash, Isolate, Press, Restart};
-use system_api::Cue::Then;
+use system_api::Cue::{AfterMs, Leads, Then};
 use system_api::{Experiment, Playground};
 
 const JOIN: &str = "elect /election";
@@ -21,34 +21,58 @@ pub(crate) const PLAYGROUND: Playground = Playground {
 };
 
 const EXPERIMENTS: &[Experiment] = &[
-    Experiment::new(
-        "write",
-        "Let c1 create a znode. Which servers get it?",
-        &[(Then, Press("c1", "Create"))],
-    ),
-    Experiment::new(
-        "leader-crash",
-        "Crash the leading candidate. Who takes over, and after how long?",
-        &[(Then, Crash("c1"))],
-    ),
-    Experiment::new(
-        "waiter-crash",
-        "Crash a waiting candidate that another one watches. Who watches whom now?",
-        &[(Then, Crash("c2"))],
-    ),
-    Experiment::new(
-        "quick-restart",
-        "Crash the leading candidate, and restart it at once. Does it still lead?",
-        &[(Then, Crash("c1")), (Then, Restart("c1"))],
-    ),
-    Experiment::new(
-        "server-crash",
-        "Crash the leading server. Does c1 keep the lead?",
-        &[(Then, Crash("s3"))],
-    ),
-    Experiment::new(
-        "isolated-leader",
-        "Isolate the leading candidate. Who leads then?",
-        &[(Then, Isolate("c1"))],
-    ),
+    Experiment {
+        id: "write",
+        task: "Let c1 create a znode.",
+        question: "Which servers get the znode?",
+        settings: &[],
+        steps: &[(Then, Press("c1", "Create"))],
+        moment: AfterMs(60),
+        answer: "s1, s2 and s3 all have /x. It was committed as soon as two of them had it.",
+    },
+    Experiment {
+        id: "leader-crash",
+        task: "Crash the leading candidate.",
+        question: "Who takes over?",
+        settings: &[],
+        steps: &[(Then, Crash("c1"))],
+        moment: Leads("c2"),
+        answer: "c2, the next in line. That took 1.9 s, because the session of c1 had to expire first.",
+    },
+    Experiment {
+        id: "waiter-crash",
+        task: "Crash the waiting candidate c2, whose znode c3 watches.",
+        question: "What does c3 do?",
+        settings: &[],
+        steps: &[(Then, Crash("c2"))],
+        moment: AfterMs(2_305),
+        answer: "c3 now watches n-0, the znode before its own. c1 was not notified, and still leads.",
+    },
+    Experiment {
+        id: "quick-restart",
+        task: "Crash the leading candidate c1, and restart it at once.",
+        question: "Does c1 still lead?",
+        settings: &[],
+        steps: &[(Then, Crash("c1")), (Then, Restart("c1"))],
+        moment: AfterMs(260),
+        answer: "No. c1 is last in line, with n-3. Nobody leads until its old session and n-0 expire.",
+    },
+    Experiment {
+        id: "server-crash",
+        task: "Crash the leading server.",
+        question: "Does c1 lose its place in the election?",
+        settings: &[],
+        steps: &[(Then, Crash("s3"))],
+        moment: AfterMs(456),
+        answer: "No. c1 has reconnected with the same session and znode, and leads again after 0.4 s.",
+    },
+    Experiment {
+        id: "isolated-leader",
+        task: "Isolate the leading candidate.",
+        question: "Do two candidates ever lead at once?",
+        settings: &[],
+        steps: &[(Then, Isolate("c1"))],
+        moment: Leads("c2"),
+        answer: "No. c1 stepped down after 0.4 s, before its session expired. c2 leads after 1.9 s.",
+    },
 ];

@@ -1,10 +1,12 @@
 //! **Show me** beside a user who interrupts it.
 
+use playback::Seek;
 use system_api::Act;
 use view_model::Selection;
 
 use super::User;
-use crate::ui::intent::{PlaybackAction, PlaygroundIntent};
+use crate::ui::intent::{PlaybackAction, PlaygroundIntent, ViewAction};
+use crate::workspace::Workspace;
 
 impl User {
     /// Shows PBFT's lying backup up to its second action, at which it points.
@@ -19,6 +21,27 @@ impl User {
 
     fn frames(&mut self, count: usize) {
         (0..count).for_each(|_| self.frame());
+    }
+
+    /// Plays until it pauses on its answer, and returns the digest of the run there.
+    #[track_caller]
+    fn reach_answer(&mut self) -> String {
+        for _ in 0..240 {
+            if self.0.pane().answered.is_some() {
+                return self.0.pane().position().digest;
+            }
+            self.frame();
+        }
+        panic!("no answer, but “{}”", self.screen());
+    }
+
+    fn progress(&self) -> Option<(usize, usize)> {
+        self.0.playgrounds.experiment(self.0.playground().unwrap(), self.0.pane()).progress
+    }
+
+    fn commands(&self) -> Vec<String> {
+        let interventions = self.0.pane().run.simulation.interventions();
+        interventions.into_iter().map(|intervention| intervention.command).collect()
     }
 
     fn playback(&mut self, action: PlaybackAction) {
@@ -45,18 +68,16 @@ fn pause_holds_it_and_a_step_back_loses_nothing() {
         user.frames(12);
         assert_eq!(user.interventions(), 1, "{action:?}");
         user.playback(PlaybackAction::PlayPause);
-        user.reads("c1 has written x = 7");
-        assert_eq!(user.interventions(), 2, "{action:?}");
+        assert_eq!(user.reach_answer(), User::at_second_step().reach_answer(), "{action:?}");
     }
 }
 
 #[test]
 fn any_other_action_takes_over() {
-    let interruptions: [fn(&mut User); 8] = [
+    let interruptions: [fn(&mut User); 7] = [
         |user| user.inject("crash s3"),
-        |user| user.select(Selection::Actor(0)),
-        |user| _ = user.act(crate::workspace::Workspace::escape),
-        |user| _ = user.act(crate::workspace::Workspace::undo),
+        |user| _ = user.row(PlaygroundIntent::StopShow),
+        |user| _ = user.act(Workspace::undo),
         |user| _ = user.row(PlaygroundIntent::StartOver),
         |user| _ = user.row(PlaygroundIntent::NextExperiment),
         |user| _ = user.row(PlaygroundIntent::ToggleChaos),
@@ -66,16 +87,123 @@ fn any_other_action_takes_over() {
         let mut user = User::at_second_step();
         interrupt(&mut user);
         assert!(user.0.playgrounds.show.is_none() && user.0.pane().lit.is_none(), "{index}");
+
+        let mut user = User::at_second_step();
+        user.reach_answer();
+        interrupt(&mut user);
+        assert_eq!(user.0.pane().answered, None, "{index}");
     }
 }
 
 #[test]
-fn undo_returns_to_the_earlier_run() {
-    let mut user = User::at_second_step();
-    for _ in 0..2 {
-        user.act(crate::workspace::Workspace::undo);
+fn looking_only_pauses() {
+    let looks: [fn(&mut User); 2] = [
+        |user| user.select(Selection::Actor(0)),
+        |user| _ = user.act(|page, fx| page.perform_view_action(ViewAction::Why, fx)),
+    ];
+    for look in looks {
+        let mut user = User::at_second_step();
+        assert_eq!(user.progress(), Some((2, 2)));
+        look(&mut user);
+        user.frames(12);
+        assert!(!user.0.session.player.will_play() && user.progress().is_some());
+        assert_eq!(user.interventions(), 1);
+        user.playback(PlaybackAction::PlayPause);
+        assert_eq!(user.reach_answer(), User::at_second_step().reach_answer());
+        assert_eq!(user.progress(), None);
+
+        // The second look closes "Why?" again.
+        for _ in 0..2 {
+            look(&mut user);
+            assert!(user.0.pane().answered.is_some());
+        }
     }
-    assert_eq!(user.0.pane().run.simulation.interventions()[0].command, "crash s4");
+}
+
+#[test]
+fn run_is_the_same_at_any_speed_and_after_any_seek() {
+    let start = || {
+        let mut user = User::open("#play=raft&try=minority");
+        user.row(PlaygroundIntent::ShowMe);
+        user
+    };
+    let digest = start().reach_answer();
+    let mut user = start();
+    user.0.session.player.set_speed(9, user.0.session.at_us());
+    assert_eq!(user.reach_answer(), digest);
+    for target_us in [0, 300_000, 2_000_000] {
+        let mut user = start();
+        user.frames(24);
+        user.act(|page, fx| page.session.seek(Seek::To(target_us), fx));
+        assert_eq!(user.reach_answer(), digest, "{target_us}");
+    }
+}
+
+#[test]
+fn play_goes_on_from_the_answer_and_a_rewind_returns_to_it() {
+    let mut user = User::at_second_step();
+    let (digest, answer_us) = (user.reach_answer(), user.0.session.at_us());
+    user.playback(PlaybackAction::PlayPause);
+    user.frames(4);
+    assert!(user.0.pane().answered.is_none() && answer_us < user.0.session.at_us());
+    user.act(|page, fx| page.session.seek(Seek::To(0), fx));
+    assert_eq!(user.reach_answer(), digest);
+
+    user.inject("crash s3");
+    assert!(user.0.session.player.is_playing());
+    user.act(Workspace::undo);
+    user.frames(4);
+    assert_eq!(user.0.pane().answered, None);
+}
+
+#[test]
+fn one_undo_returns_to_the_earlier_run() {
+    let sequels: [fn(&mut User); 5] = [
+        |_| {},
+        |user| _ = user.reach_answer(),
+        |user| _ = user.row(PlaygroundIntent::StopShow),
+        |user| {
+            user.row(PlaygroundIntent::NextExperiment);
+            user.row(PlaygroundIntent::ShowMe);
+            user.reach_answer();
+        },
+        |user| {
+            user.inject("crash s3");
+            user.act(Workspace::undo);
+            assert_eq!(user.interventions(), 1);
+        },
+    ];
+    for (index, sequel) in sequels.into_iter().enumerate() {
+        let mut user = User::at_second_step();
+        sequel(&mut user);
+        user.act(Workspace::undo);
+        assert_eq!(user.commands(), ["crash s4"], "{index}");
+    }
+}
+
+#[test]
+fn reload_keeps_the_experiment() {
+    let entry = User::at_second_step().0.history_entry().parse(|| None);
+    let mut user = User::open("");
+    user.act(|page, fx| page.restore(&entry, fx));
+    assert_eq!(user.0.experiment().unwrap().0.id, "lying-backup");
+}
+
+#[test]
+fn only_the_first_experiment_of_raft_has_the_first_election() {
+    let has_leader = |user: &User| user.0.pane().data.frame.scene.actors[0].is_leader;
+    for (index, experiment) in
+        User::play("raft").0.playground().unwrap().experiments.iter().enumerate()
+    {
+        let mut user = User::open(&format!("#play=raft&try={}", experiment.id));
+        assert_eq!(has_leader(&user), 0 < index, "{}", experiment.id);
+        assert!(user.0.session.player.is_playing());
+        user.row(PlaygroundIntent::ShowMe);
+        assert_eq!(has_leader(&user), 0 < index, "{}", experiment.id);
+    }
+    let mut user = User::open("#play=raft");
+    user.row(PlaygroundIntent::NextExperiment);
+    assert!(has_leader(&user));
 }
 
 #[test]
@@ -83,10 +211,11 @@ fn remote_shows_one_experiment_after_the_other() {
     let mut user = User::open("#play=pbft&lecture=on");
     assert!(!user.0.session.player.will_play());
     user.playback(PlaybackAction::NextPausePoint);
-    user.reads("All 4 servers have x = 7");
+    user.reach_answer();
     user.playback(PlaybackAction::NextPausePoint);
     user.playback(PlaybackAction::NextPausePoint);
-    user.reads("s2 is Byzantine");
+    user.reach_answer();
+    assert_eq!(user.0.pane().answered.unwrap().id, "lying-backup");
 }
 
 #[test]

@@ -24,8 +24,6 @@ pub(super) struct Visitor {
     pub(super) result_s: f64,
     /// The lines of the caption row whenever they have changed, with `since_action_s`.
     seen: Vec<(f64, String)>,
-    /// The same times for the frames that had a status.
-    rests_s: Vec<f64>,
     /// What is on screen before the first action is no result.
     has_begun: bool,
 }
@@ -39,7 +37,6 @@ impl Visitor {
             since_action_s: 0.0,
             result_s: 0.0,
             seen: Vec::new(),
-            rests_s: Vec::new(),
             has_begun: false,
         };
         (visitor.earlier_requests, _) = visitor.all_requests();
@@ -54,9 +51,6 @@ impl Visitor {
         let screen = self.screen();
         for raw in ["0x", "zxid", "fsync", "of request", "receives the command", "{"] {
             assert!(!screen.contains(raw), "{screen}");
-        }
-        if self.user.0.pane().status.is_some() {
-            self.rests_s.push(self.since_action_s);
         }
         if self.has_begun && self.seen.last().is_none_or(|(_, last)| *last != screen) {
             self.seen.push((self.since_action_s, screen));
@@ -138,13 +132,20 @@ impl Visitor {
 
     /// Goes through the steps by hand.
     pub(super) fn perform(&mut self, experiment: &Experiment) {
-        for (key, value) in experiment.settings {
+        // The other settings only hurry **Show me** along, and the playground has no control for them.
+        let playground = self.user.0.playground().unwrap();
+        let has_control = |key| {
+            playground.deployment == Some(key)
+                || playground.switches.iter().any(|switch| switch.key == key)
+        };
+        for (key, value) in experiment.settings.iter().filter(|(key, _)| has_control(*key)) {
             self.act(|user| _ = user.row(PlaygroundIntent::Setting(key, (*value).to_owned())));
         }
         self.has_begun = experiment.steps.is_empty();
         let mut since_us = 0;
         for &(cue, act) in experiment.steps {
-            while !self.user.0.pane().run.simulation.has_reached(cue, since_us) {
+            let due_us = self.user.0.pane().run.simulation.time_of(cue, since_us);
+            while self.user.0.session.at_us() < due_us {
                 assert!(self.since_action_s < RESULT_S_MAX, "{cue:?}: {}", self.transcript());
                 self.watch(FRAME_MS / 1_000.0);
             }
@@ -162,21 +163,19 @@ impl Visitor {
         }
     }
 
-    /// Presses **Show me**, and returns the seconds up to its last action.
+    /// Presses **Show me**, and returns the seconds up to its answer.
     pub(super) fn watch_show(&mut self) -> f64 {
         self.act(|user| _ = user.row(PlaygroundIntent::ShowMe));
-        while !self.user.0.playgrounds.show.as_ref().unwrap().has_ended() {
+        while self.user.0.pane().answered.is_none() {
             assert!(self.since_action_s < 60.0, "{}", self.transcript());
             self.watch(FRAME_MS / 1_000.0);
         }
-        self.rests_s.clear();
-        std::mem::take(&mut self.since_action_s)
+        self.since_action_s
     }
 
-    /// The seconds from the last action to the first rest after the result.
-    pub(super) fn rest_s(&mut self) -> f64 {
-        self.watch(AFTERWARDS_S);
-        *self.rests_s.iter().find(|at_s| self.result_s <= **at_s).expect("the run comes to rest")
+    /// The longest time for which the caption has not changed while **Show me** ran.
+    pub(super) fn longest_silence_s(&self) -> f64 {
+        self.seen.windows(2).map(|pair| pair[1].0 - pair[0].0).fold(0.0, f64::max)
     }
 
     pub(super) fn play_or_pause(&mut self) {
@@ -185,7 +184,7 @@ impl Visitor {
         });
     }
 
-    fn id(&self, node: &str) -> scene::ActorId {
+    pub(super) fn id(&self, node: &str) -> scene::ActorId {
         let actors = &self.user.0.pane().data.frame.scene.actors;
         actors.iter().find(|actor| actor.name == node).expect(node).id
     }
@@ -228,10 +227,17 @@ impl Visitor {
         all.map_or((0, 0), |all| (all.succeeded, all.failed()))
     }
 
-    /// For how long the first caller has had a dead instance in its list.
-    pub(super) fn stale_us(&self) -> u64 {
+    /// The znodes or keys that the waiting candidates watch.
+    pub(super) fn watched(&self) -> Vec<String> {
         let lanes = self.lanes();
-        lanes.lanes[0].outages().iter().skip(1).map(|outage| outage.end - outage.start).sum()
+        let queue = lanes.lanes.iter().find(|lane| matches!(lane.topic, Topic::Queue(_))).unwrap();
+        queue.last().value.waiters().iter().filter_map(|waiter| waiter.watches.clone()).collect()
+    }
+
+    /// The instances in the list of a caller or a registry.
+    pub(super) fn listed_by(&self, node: &str) -> Vec<&str> {
+        let actor = self.user.0.pane().data.frame.scene.actor(self.id(node)).unwrap();
+        actor.entries.iter().flatten().map(|entry| entry.name.as_str()).collect()
     }
 
     pub(super) fn is_violated(&self) -> bool {
