@@ -6,6 +6,7 @@ use view_model::Milestone;
 
 use crate::labels::{digest_tone, request_label, request_name};
 use crate::panels::last_executed;
+use crate::service::result_text;
 use crate::system::{Note, Replica};
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "few notes change what a figure shows")]
@@ -34,7 +35,8 @@ pub(crate) fn of(note: &Note) -> Option<Milestone> {
         Note::SentNewView { view, signers, .. } => {
             Milestone::new("takes over", Tone::Good).deciding("view", view.0, *signers)
         }
-        Note::AcceptedResult { .. } => Milestone::new("done", Tone::Good),
+        // The client may have been fooled, so the box has what it believes.
+        Note::AcceptedResult { result, .. } => Milestone::plain(result_text(*result)),
         _ => return None,
     })
 }

@@ -66,7 +66,8 @@ pub(crate) fn result_text(result: OpResult) -> String {
     match result.0 {
         Answer::Mismatch(Some(value)) => format!("failed (value is {value})"),
         Answer::Mismatch(None) => "failed (no value)".to_owned(),
-        Answer::TooLong => "failed (too long)".to_owned(),
+        // It is also the lie about a write, for which "too long" would make no sense.
+        Answer::TooLong => "failed".to_owned(),
         Answer::Done
         | Answer::Value(_)
         | Answer::Registered(_)

@@ -29,12 +29,15 @@ pub(crate) fn copies(world: &World<Cluster>) -> Option<(Copies, Sentence)> {
         .and_then(|server| Contents::of(server.machine().contents()).listed())
         .unwrap_or_default();
 
+    let leader = raft_view::leader::<RaftKv>(world);
     let behind = members.without(holders);
     let names = world.config().roster.list(behind.iter());
     let mut clause: Sentence = match behind.count() {
         _ if members.count() == 1 => "there is only one log".into(),
         0 if newest.index.0 == 0 => format!("{} logs are empty", all_of(members.count())).into(),
         0 => format!("{} logs agree", all_of(members.count())).into(),
+        // Without a leader that has the newest log, another may still win and prevail.
+        _ if leader.is_none_or(|(node, _)| !holders.contains(node)) => "the logs differ".into(),
         1 => sentence!(world, "the log of {} is behind", names),
         _ => sentence!(world, "the logs of {} are behind", names),
     };

@@ -239,7 +239,7 @@ impl LockHistory {
         self.leases[first].late_write = cause;
         let [old, new] = [first, second].map(|index| self.leases[index].client);
         let text =
-            sentence!(world, "{} acquired the lock while {} still acts as its holder", new, old);
+            sentence!(world, "{} acquired the lock while {} still acted as its holder", new, old);
         self.findings.push(Finding { invariant: MUTUAL_EXCLUSION, text, cause });
     }
 }

@@ -22,6 +22,7 @@ use view_model::{
     NodeView, RequestEvent,
 };
 
+use crate::ground_truth::request_fault;
 use crate::history::History;
 use crate::nodes::{self, Nodes};
 use crate::{
@@ -317,7 +318,12 @@ impl Presentation for Registry {
             let lists_any = |server| {
                 world.rows(server).iter().any(|row| row.endpoint.health == Health::Passing)
             };
-            return system_api::data! { is_unlisted: !world.config().roster.servers().any(lists_any) };
+            // One call that succeeds says nothing if the next goes to a dead instance.
+            let mut targets =
+                world.caller(node).into_iter().flat_map(|caller| caller.targets().iter());
+            let all_serve = targets.all(|target| request_fault(world, node, target).is_none());
+            let is_unlisted = !world.config().roster.servers().any(lists_any);
+            return system_api::data! { outlives_registry: is_unlisted && all_serve };
         }
         if let Note::Server(ServerNote::Renewed(instance)) = note.get() {
             let behaviour = world.instance(*instance).map(Instance::behaviour);

@@ -85,7 +85,7 @@ impl Accuracy {
             self.renewals.get((server, id)).filter(|it| is_running(world, id, it.incarnation))?;
         let (local, ttl) = (world.clock(server), world.registry().ttl);
         let message =
-            sentence!(world, "{} expired the lease of {}, which is still running", server, id);
+            sentence!(world, "{} expired the lease of {}, which was still running", server, id);
         let (server, instance) = (world.display_name(server), world.display_name(id));
         let cause = match last.at {
             None => Some(format!("{server} received no heartbeat for this lease of {instance}.")),

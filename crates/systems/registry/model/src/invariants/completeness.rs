@@ -45,7 +45,7 @@ impl Completeness {
         let window = view_model::format_duration(window.0);
         let message = sentence!(
             world,
-            "{} still lists {}, which has been down for more than {window}",
+            "{} still listed {}, which had been down for more than {window}",
             caller,
             id
         );
