@@ -52,7 +52,7 @@ pub(crate) struct Pane {
     /// The experiment on whose answer **Show me** has paused.
     pub(crate) answered: Option<&'static system_api::Experiment>,
     /// Where a playground stands, while it is at rest.
-    pub(crate) status: Option<view_model::RunStatus>,
+    pub(crate) status: Option<playback::Rest>,
     pub(crate) table_room: TableRoom,
     /// The visible log columns, and the server whose tree is shown.
     pub(crate) window: Window,

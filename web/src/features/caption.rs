@@ -147,6 +147,8 @@ pub(crate) struct Violation {
     pub(crate) run: Option<AttrValue>,
     /// Whether the playhead is at the violating step.
     pub(crate) is_now: bool,
+    /// Whether the report has the name of the invariant. A playground leaves that to "Why?".
+    pub(crate) is_named: bool,
     /// When its run or slide starts, if a link has led straight to this later moment.
     pub(crate) start_us: Option<u64>,
     pub(crate) slot: Slot,
@@ -431,7 +433,7 @@ fn watch_button(start_us: u64, intent: &Callback<Intent>) -> Html {
 
 /// The report of a violation. It shares the caption row, so that it covers no part of the picture.
 fn violation(violation: &Violation, props: &CaptionProps) -> Html {
-    let Violation { report, run, is_now, start_us, .. } = violation;
+    let Violation { report, run, is_now, is_named, start_us, .. } = violation;
     let step = report.step;
     let evidence = spotlight::sentence(&report.evidence, &violation.frame.scene);
     let jump =
@@ -447,7 +449,8 @@ fn violation(violation: &Violation, props: &CaptionProps) -> Html {
                     <span class="violation-place">
                         { format!("{run} at {}", seconds(report.at_us)) }
                     </span>
-                    { format!(": {}. ", report.invariant) }
+                    if *is_named { { format!(": {}", report.invariant) } }
+                    { ". " }
                 </b>
                 <span class="evidence">
                     { evidence }

@@ -144,6 +144,6 @@ impl Autopilot {
 /// Computes the status of a free run that is at rest.
 pub(crate) fn refresh_status(session: &mut Session) {
     let simulation = &session.runs.active.run.simulation;
-    let is_at_rest = session.is_free() && session.player.is_at_rest(simulation);
-    session.runs.active.status = is_at_rest.then(|| simulation.status());
+    session.runs.active.status =
+        if session.is_free() { session.player.rest(simulation) } else { None };
 }

@@ -102,11 +102,15 @@ impl RulesPanel {
             self.chosen = None;
         }
         let simulation = &mut pane.run.simulation;
+        let held_step = session.player.held_headline().map(|headline| headline.step);
         self.lit = match (newly_selected, cue.moves.single_step) {
             (Some(node), _) => simulation.last_rule_of(node),
             (None, Some(step)) => simulation.rule_of_step(step),
             (None, None) => catalog::acting_rule(pane.run.system, &pane.run.saved, simulation)
-                .or_else(|| simulation.rule_behind_caption()),
+                .or_else(|| match held_step {
+                    Some(step) => simulation.rule_of_step(step),
+                    None => simulation.rule_behind_caption(),
+                }),
         };
         self.cue = Some(cue);
         self.fill(pane);

@@ -6,7 +6,7 @@ mod causes;
 mod rule;
 mod view;
 
-use playback::{CauseTest, Seek, Simulation, Subject};
+use playback::{CauseTest, Rest, Seek, Simulation, Subject};
 use run_format::SavedRun;
 use sequence_diagram::{Inquiry, Question};
 use view_model::{Interval, RunStatus, StatusClaim, Topic};
@@ -38,13 +38,16 @@ struct Moment(ByAddress<SavedRun>, u64, String, bool);
 
 /// In a free run, "Why?" asks about the large line that it stands beside. `None` leaves the choice
 /// to the inquiry, which begins with whatever is wrong.
-fn about_caption(simulation: &Simulation, status: Option<&RunStatus>) -> Option<Question> {
+fn about_caption(simulation: &Simulation, rest: Option<&Rest>, step: u64) -> Option<Question> {
     let of_lane = |topic: &Topic| {
-        let interval = simulation.timeline().lanes().get(topic)?.last().clone();
-        Some(Question::Interval(topic.clone(), interval))
+        // The lane may have changed again while the headline was read.
+        let lanes = simulation.timeline().lanes();
+        let interval =
+            lanes.get(topic)?.intervals.iter().rfind(|interval| interval.step <= step)?;
+        Some(Question::Interval(topic.clone(), interval.clone()))
     };
-    let Some(RunStatus(parts)) = status else {
-        let headline = simulation.headlines(simulation.position().step, 1).pop()?;
+    let Some(Rest { status: RunStatus(parts), .. }) = rest else {
+        let headline = simulation.headlines(step, 1).pop()?;
         return headline.topic().map_or(Some(Question::Step(headline.step)), of_lane);
     };
     match &parts.first()?.0 {
@@ -148,7 +151,8 @@ impl ExplanationPanel {
         session.runs.iter_mut().for_each(|pane| pane.diagram.view.highlight = None);
         let content = match &self.content {
             Some(_) if !session.player.is_playing() => {
-                let content = self.explain_playhead(&mut session.runs.active);
+                let caption_step = session.player.caption_step(&session.runs.active.data.frame);
+                let content = self.explain_playhead(&mut session.runs.active, caption_step);
                 self.question.take_if(|_| !session.player.is_busy());
                 Some(content)
             }
@@ -160,7 +164,7 @@ impl ExplanationPanel {
         self.content = content.map(ByAddress::new);
     }
 
-    fn explain_playhead(&mut self, pane: &mut Pane) -> WhyContent {
+    fn explain_playhead(&mut self, pane: &mut Pane, caption_step: u64) -> WhyContent {
         let (actors, simulation) = (pane.data.frame.scene.actors.iter(), &mut pane.run.simulation);
         let waiting = actors
             .filter_map(|it| Some((it.id, it.shown_name().to_owned(), simulation.waiting(it.id)?)));
@@ -181,7 +185,7 @@ impl ExplanationPanel {
         }
         let simulation = &mut pane.run.simulation;
         let inquiry = self.inquiry.get_or_insert_with(|| {
-            let of_caption = about_caption(simulation, pane.status.as_ref());
+            let of_caption = about_caption(simulation, pane.status.as_ref(), caption_step);
             let question = self.question.clone().or(of_caption).unwrap_or_default();
             Inquiry::new(simulation, pane.diagram.diagram.clone(), &question)
         });

@@ -211,6 +211,7 @@ impl Session {
 
     fn play_frame(&mut self, frame: AnimationFrame, fx: &mut Effects) -> bool {
         let had_time = self.runs.stops().task_state() == Some(TaskState::Open);
+        let caption_changes = self.player.caption_changes();
         let (active, other) = self.runs.simulations();
         let stop = self.player.advance(active, other, frame);
         if self.runs.is_out_of_sync() {
@@ -228,6 +229,11 @@ impl Session {
             return true;
         }
         let has_stepped = self.runs.iter_mut().any(|pane| pane.is_frame_stale());
+        // The turn of a playground's next caption can come between two steps.
+        if caption_changes != self.player.caption_changes() {
+            self.refresh(fx);
+            return true;
+        }
         if has_stepped {
             self.refresh_stale_frames();
         }

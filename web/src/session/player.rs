@@ -1,6 +1,9 @@
 //! The playback clock: how far each frame advances a simulation, within a time budget.
 
-use playback::{AtPausePoints, FreePace, Pace, PairedRun, Seek, Simulation, StopReason};
+use playback::{
+    AtPausePoints, FreeCaption, FreePace, Headline, Pace, PairedRun, Rest, Seek, Simulation,
+    StopReason,
+};
 use view_model::{Frame, Narration};
 
 use crate::base::{round_to_u64, to_f64};
@@ -230,12 +233,35 @@ impl Player {
         self.pace.is_some()
     }
 
-    /// Whether a playground shows its status. Only Auto speed knows what lies ahead.
-    pub(crate) fn is_at_rest(&self, run: &Simulation) -> bool {
-        match &self.free_pace {
-            _ if self.has_stepped() => false,
-            Some(pace) => pace.is_at_rest(run),
-            None => run.is_quiet(),
+    /// What Auto speed has chosen for the caption of a playground.
+    pub(crate) fn free_caption(&self) -> Option<&FreeCaption> {
+        self.free_pace.as_ref().map(FreePace::caption)
+    }
+
+    /// How often that has changed since the playhead last jumped.
+    pub(super) fn caption_changes(&self) -> Option<u64> {
+        self.free_pace.as_ref().map(FreePace::caption_changes)
+    }
+
+    /// The headline that Auto speed keeps in the caption. The playhead may have passed newer ones.
+    pub(crate) fn held_headline(&self) -> Option<&Headline> {
+        match self.free_caption()? {
+            FreeCaption::Headline(headline) => Some(headline),
+            FreeCaption::Rest(_) => None,
+        }
+    }
+
+    /// The step up to which the caption of a playground has told the headlines.
+    pub(crate) fn caption_step(&self, frame: &Frame) -> u64 {
+        self.held_headline().map_or(frame.position.step, |headline| headline.step)
+    }
+
+    /// The lines of a playground, if it is at rest. Only Auto speed knows what lies ahead.
+    pub(crate) fn rest(&self, run: &Simulation) -> Option<Rest> {
+        match self.free_caption() {
+            Some(FreeCaption::Rest(rest)) => Some(rest.clone()),
+            None if !self.has_stepped() && run.is_quiet() => Some(Rest::of(run)),
+            Some(FreeCaption::Headline(_)) | None => None,
         }
     }
 
@@ -264,7 +290,8 @@ impl Player {
     pub(crate) fn captions(&self) -> [Option<&Narration>; 2] {
         let [active, other] =
             [&self.pace, &self.other_pace].map(|it| it.as_ref().map(Pace::narration));
-        [self.step_narration.as_ref().or(active), other]
+        let held = self.held_headline().map(|headline| &headline.narration);
+        [self.step_narration.as_ref().or(active).or(held), other]
     }
 
     /// Simulated seconds per real second at this moment.
@@ -323,7 +350,10 @@ impl Player {
         let stop =
             pace.advance(run, self.elapsed_ms, limit_us, &mut || has_budget(frame, self.clock));
         self.anchor(run.position().at_us);
-        stop.filter(|stop| *stop != StopReason::PausePoint || self.heeds_pause_points())
+        let stop = stop.filter(|stop| *stop != StopReason::PausePoint || self.heeds_pause_points());
+        // A stop that the user has added has a caption of its own.
+        self.free_pace.take_if(|_| stop == Some(StopReason::PausePoint));
+        stop
     }
 
     fn advance_auto(

@@ -66,7 +66,8 @@ impl Workspace {
     pub(super) fn announce(&mut self, mode: Mode, now_ms: f64) -> bool {
         let caption = self.captions().text();
         let Pane { run, data, status, .. } = &self.session.runs.active;
-        let missed = self.announcer.missed_headlines(&run.simulation, data.frame.position.step);
+        let step = self.session.player.caption_step(&data.frame);
+        let missed = self.announcer.missed_headlines(&run.simulation, step);
         let mut text = caption.announcement();
         if let CaptionText::Playground { .. } = caption {
             // A new wording of a headline is not worth an interruption.
@@ -229,6 +230,7 @@ impl Captions<'_> {
             slot: pane.slot,
             run: runs.comparison.is_some().then(|| runs.label(pane).into()),
             is_now: report.step == frame.position.step,
+            is_named: self.playground.is_none(),
             start_us: is_shared.then(|| self.deck.map_or(0, |deck| deck.slide().start_us)),
         })
     }

@@ -102,6 +102,7 @@ pub use input::error::{OpenError, Refused};
 pub use input::host::Host;
 pub use input::names::drop_unused_names;
 pub use observe::request::RequestStatus;
+pub use present::free_caption::{FreeCaption, Rest};
 pub use present::free_pace::FreePace;
 pub use present::pace::{AtPausePoints, Pace, PairedRun};
 pub use present::recording::{generated_stop, record};

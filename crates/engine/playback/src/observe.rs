@@ -5,3 +5,4 @@ pub(crate) mod marks;
 pub(crate) mod metrics;
 pub(crate) mod replay;
 pub(crate) mod request;
+pub(crate) mod violation;

@@ -568,7 +568,7 @@ impl Simulation {
             skipped: frame::skipped(run, timeline.script()),
             metrics: self.metrics().current(),
             violation: frame::violation(run),
-            reported: frame::reported_violation(run, timeline.saved().expect.as_ref()),
+            reported: frame::reported_violation(timeline),
             divergence: timeline.divergence().map(str::to_owned),
             can_undo: !timeline.script().interventions.is_empty(),
             can_redo: timeline.can_redo(),
@@ -692,7 +692,7 @@ impl Simulation {
     }
 
     /// What has come of the user's last action in a free run, with its reason or its duration.
-    pub fn last_result(&self) -> Option<Sentence> {
+    pub(crate) fn last_result(&self) -> Option<Sentence> {
         self.timeline.history().headlines.as_ref()?.last_result(self.timeline.playhead().steps())
     }
 

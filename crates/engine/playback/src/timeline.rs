@@ -41,6 +41,7 @@ use crate::input::error::OpenError;
 use crate::input::host::{Budget, ProgramClock};
 use crate::input::open;
 use crate::observe::replay::{Moment, Observation, Observer, Replay};
+use crate::observe::violation;
 
 /// A run of one system, with its history and its branches.
 pub struct Timeline {
@@ -151,6 +152,18 @@ impl Timeline {
         let (at, counts) = self.history.last_sample(&self.playhead);
         let tip = Moment { step: self.history.steps.len(), at };
         self.history.lanes.lanes(&counts.lanes, self.playhead.world().config(), tip)
+    }
+
+    /// The violation to show at the playhead. An expected one gives way to the next.
+    pub(crate) fn current_violation(&self) -> Option<&verify::Violation> {
+        let run = &self.playhead.run;
+        let last = run.violations().last()?;
+        let from_step = if run.unexpected().is_some() { 0 } else { last.step };
+        match violation::since(run.violations(), from_step) {
+            // Every frame asks, and the lanes take time to collect.
+            [only] => Some(only),
+            several => violation::principal(several, self.saved.expect.as_ref(), &self.lanes()),
+        }
     }
 
     pub(crate) const fn saved(&self) -> &SavedRun {

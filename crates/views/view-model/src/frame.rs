@@ -67,7 +67,7 @@ pub struct Frame {
     #[serde(rename = "breach")]
     pub violation: Option<ViolationReport>,
     /// The violation to report. Of unexpected ones, that is the one that the scenario names, or
-    /// else the first. Of expected ones, it is the latest.
+    /// else one that a lane shows, or else the first. Of expected ones, it is the latest.
     #[serde(rename = "announced")]
     pub reported: Option<ViolationReport>,
     /// The first difference, if this build plays the run differently from the one that saved it.

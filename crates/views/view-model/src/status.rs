@@ -30,6 +30,10 @@ pub enum StatusClaim {
         stale: NodeSet,
         /// The members that are down.
         down: NodeSet,
+        /// The nodes that reach nobody on the larger side of the network.
+        cut_off: NodeSet,
+        /// How many links between the other nodes are cut.
+        cut_links: usize,
     },
     /// What the data is, and who has it.
     Data(Copies),

@@ -1,5 +1,6 @@
 //! Chooses the text of the caption.
 
+use playback::{Headline, Rest};
 use system_api::Playground;
 use view_model::{Narration, NarrationKind, Sentence};
 use yew::AttrValue;
@@ -21,27 +22,29 @@ impl CaptionText {
             let given = simulation.setup().config().given_state();
             given.map_or(playground.about, |given| given.invitation).into()
         };
-        // The status is refreshed less often than the caption.
-        if let Some(status) = status
-            && session.player.is_at_rest(simulation)
+        let player = &session.player;
+        // At a fixed speed, the status is refreshed less often than the caption.
+        if let Some(Rest { status, result }) = status
+            && (player.free_caption().is_some() || simulation.is_quiet() && !player.has_stepped())
             && data.frame.stops.here.is_none()
         {
-            let small = simulation.last_result().unwrap_or_else(opening);
+            let small = result.clone().unwrap_or_else(opening);
             return Self::Playground { large: status.text(), small, is_unsafe: status.is_unsafe() };
         }
         let Narration { headline: large, detail, .. } = data.frame.narration.clone();
-        let step = data.frame.position.step;
+        let step = player.caption_step(&data.frame);
         let mut earlier = simulation.headlines(step, 2);
         // While the user steps, the large line tells the step, which may have no headline.
-        earlier.pop_if(|newest| !session.player.has_stepped() || newest.step == step);
+        let shown = earlier.pop_if(|newest| !player.has_stepped() || newest.step == step);
         let small = match earlier.last() {
-            _ if !detail.is_empty() && !session.player.has_stepped() => detail,
+            _ if !detail.is_empty() && !player.has_stepped() => detail,
             Some(previous) if playground.ready_us <= previous.at_us => {
                 previous.narration.headline.clone()
             }
             Some(_) | None => opening(),
         };
-        Self::Playground { large, small, is_unsafe: false }
+        let is_unsafe = !player.has_stepped() && shown.is_some_and(Headline::is_unsafe);
+        Self::Playground { large, small, is_unsafe }
     }
 
     /// The first that applies: the title of a slide, a question or task, the script's caption, or

@@ -1,6 +1,7 @@
 //! What a user does in the playgrounds, frame by frame.
 
 mod answers;
+mod calm;
 mod compatibility;
 mod experiments;
 mod given;

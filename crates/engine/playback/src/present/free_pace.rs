@@ -10,12 +10,12 @@ use protocol::NodeSet;
 use system_api::Playground;
 use view_model::Health;
 
+use super::free_caption::{FreeCaption, Hold};
 use super::pace::{to_float, to_integer};
 use crate::input::control::StopReason;
 use crate::observe::replay::{Observation, Replay};
 use crate::observe::request::RequestFollower;
 use crate::simulation::Simulation;
-use crate::timeline::headlines::Headline;
 use crate::timeline::headlines::notes::{Identity, NoteEvent};
 use crate::views::mechanism::QUORUM_HOPS;
 
@@ -25,8 +25,6 @@ const HOP_MS: f64 = 650.0;
 const GAP_MS: f64 = 550.0;
 /// A wait for a timeout is shown this many times slower than real time.
 const WAIT_SLOWDOWN: f64 = 4.0;
-/// For how long the last headline stays before the status follows.
-const HEADLINE_MS: f64 = 2_000.0;
 /// The status is not shown during a wait that has less than this left.
 const REST_MS_MIN: f64 = 1_500.0;
 /// How many steps the search for the next decision stays ahead of the playhead.
@@ -47,10 +45,7 @@ pub struct FreePace {
     /// The speed until the message that leads to that decision is sent.
     gap_speed: f64,
     search: Search,
-    /// The highest number of a headline so far, and for how long it has been the highest.
-    headline: usize,
-    quiet_ms: f64,
-    is_at_rest: bool,
+    hold: Hold,
 }
 
 #[derive(Clone, Copy)]
@@ -84,9 +79,7 @@ impl FreePace {
             waits_left_ms: playground.waits_ms.into(),
             next: None,
             gap_speed: 0.0,
-            headline: last_number(simulation),
-            quiet_ms: 0.0,
-            is_at_rest: simulation.is_quiet(),
+            hold: Hold::new(simulation),
             search: Search {
                 replay: timeline.replay_ahead(),
                 requests: requests.unwrap_or_default(),
@@ -100,24 +93,14 @@ impl FreePace {
         self.next.is_none()
     }
 
-    /// Whether nothing decisive moves, so that the caption can give the status.
-    pub fn is_at_rest(&self, simulation: &Simulation) -> bool {
-        self.is_at_rest && (last_number(simulation) <= self.headline || is_retrying(simulation))
+    /// What the caption says now.
+    pub const fn caption(&self) -> &FreeCaption {
+        &self.hold.caption
     }
 
-    /// A new headline ends the rest. A new wording does not, or failing elections would never allow one.
-    fn follow_headlines(&mut self, simulation: &Simulation, passed_ms: f64) {
-        let newest = last_number(simulation);
-        let is_retrying = is_retrying(simulation);
-        if std::mem::replace(&mut self.headline, newest) < newest && !is_retrying {
-            self.quiet_ms = 0.0;
-            self.is_at_rest = false;
-        }
-        self.quiet_ms += passed_ms;
-        let is_next_far = self
-            .next
-            .is_none_or(|next| REST_MS_MIN * self.gap_speed <= self.approach_us(next) - self.at_us);
-        self.is_at_rest |= HEADLINE_MS <= self.quiet_ms && (is_next_far || is_retrying);
+    /// How often that has changed.
+    pub const fn caption_changes(&self) -> u64 {
+        self.hold.changes
     }
 
     /// The current speed, in simulated microseconds per real millisecond.
@@ -134,7 +117,23 @@ impl FreePace {
         limit_us: u64,
         has_time: &mut dyn FnMut() -> bool,
     ) -> Option<StopReason> {
-        self.follow_headlines(simulation, passed_ms);
+        let stop = self.play(simulation, passed_ms, limit_us, has_time);
+        let is_next_far = self
+            .next
+            .is_none_or(|next| REST_MS_MIN * self.gap_speed <= self.approach_us(next) - self.at_us);
+        // In a cluster that is stalled, what its nodes still try decides nothing.
+        let may_rest = is_next_far || simulation.inspector().diagnosis().is_some();
+        self.hold.follow(simulation, passed_ms, may_rest);
+        stop
+    }
+
+    fn play(
+        &mut self,
+        simulation: &mut Simulation,
+        passed_ms: f64,
+        limit_us: u64,
+        has_time: &mut dyn FnMut() -> bool,
+    ) -> Option<StopReason> {
         let mut left_ms = passed_ms;
         loop {
             self.look_ahead(simulation, has_time);
@@ -225,17 +224,6 @@ impl FreePace {
     }
 }
 
-/// In a cluster that is stalled, what its nodes still try decides nothing.
-fn is_retrying(simulation: &Simulation) -> bool {
-    let newest = simulation.headlines(simulation.timeline().playhead().steps(), 1).pop();
-    newest.is_some_and(Headline::is_note) && simulation.inspector().diagnosis().is_some()
-}
-
-fn last_number(simulation: &Simulation) -> usize {
-    let open = simulation.headlines(simulation.timeline().playhead().steps(), Headline::OPEN);
-    open.iter().map(|headline| headline.number).max().unwrap_or(0)
-}
-
 impl Search {
     /// Plays one slice. The error says why it has ended without a decision.
     fn resume(&mut self, simulation: &Simulation) -> Result<Decision, StopReason> {
@@ -258,7 +246,7 @@ impl Search {
                 if event.note.plural.is_some() {
                     event.identity.clients = NodeSet::default();
                 }
-                let is_told = event.is_news() || event.is_stage() && requests.pending().is_some();
+                let is_told = event.is_told(requests.pending().is_some());
                 if is_told && !event.identity.is_repeat(seen_notes.iter()) {
                     seen_notes.push(event.identity);
                     is_decision = true;

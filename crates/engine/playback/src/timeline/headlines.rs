@@ -17,20 +17,18 @@ use std::collections::{BTreeSet, VecDeque};
 use protocol::NodeSet;
 use sim::{Choice, Event, Fault, Sentence, Step, sentence};
 use system_api::{Cluster, Node};
-use verify::{Run, Violation};
-use view_model::{Health, Narration, Topic, rounded_duration};
+use verify::Run;
+use view_model::{Health, Lanes, Narration, Topic};
 
 use self::lane_change::{LaneChange, lane_change};
 use self::notes::{Identity, NoteEvent};
 use crate::observe::lanes::{LaneLog, LaneTracker};
-use crate::observe::replay::Moment;
 use crate::observe::request::RequestFollower;
+use crate::observe::violation;
 use crate::wording::interventions;
 
 /// The most wordings that are kept. The oldest are dropped first.
 const WORDINGS_MAX: usize = 4_096;
-/// A shorter time since the user's last action is not worth telling.
-const NOTABLE_WAIT_US: u64 = 1_000_000;
 
 /// The rank of a note about a lost or rejected write.
 const LOSS_RANK: u8 = 9;
@@ -64,12 +62,12 @@ enum Source {
         nodes: NodeSet,
         plural: Option<Sentence>,
         rank: u8,
+        is_retry: bool,
     },
     /// A change of a lane, after which it has this health, and the trouble that it has ended.
     Lane(Topic, Health, Option<Sentence>),
     Reply,
-    /// The violation of the invariant with this name.
-    Violation(&'static str),
+    Violation,
 }
 
 impl Headline {
@@ -81,10 +79,30 @@ impl Headline {
         if let Source::Lane(topic, ..) = &self.source { Some(topic) } else { None }
     }
 
+    /// Whether it tells of something that must never happen.
+    pub const fn is_unsafe(&self) -> bool {
+        matches!(self.source, Source::Violation | Source::Lane(_, Health::Unsafe, _))
+    }
+
+    /// Whether it replaces a headline that has not been read yet.
+    pub(crate) const fn is_urgent(&self) -> bool {
+        self.is_action() || self.is_unsafe()
+    }
+
+    /// Of the headlines that wait for their turn, the latest of the highest priority is shown.
+    pub(crate) const fn priority(&self) -> (u8, u8) {
+        (self.importance(), self.rank())
+    }
+
+    /// The rank of its key note, or zero if it tells something else.
+    const fn rank(&self) -> u8 {
+        if let Source::Note { rank, .. } = self.source { rank } else { 0 }
+    }
+
     /// Of the headlines since an action, the latest of the most important ones is its result.
     const fn importance(&self) -> u8 {
         match self.source {
-            Source::Violation(_) | Source::Note { rank: LOSS_RANK, .. } => 3,
+            Source::Violation | Source::Note { rank: LOSS_RANK, .. } => 3,
             Source::Lane(..) | Source::Reply => 2,
             Source::Note { .. } => 1,
             Source::Action(_) => 0,
@@ -100,8 +118,13 @@ impl Headline {
         if let Source::Lane(.., trouble) = &self.source { trouble.clone() } else { None }
     }
 
-    pub(crate) const fn is_note(&self) -> bool {
-        matches!(self.source, Source::Note { .. })
+    /// Whether a node only tries again, in another term, ballot or entry. That is listed, but no news.
+    pub(crate) const fn is_retry(&self) -> bool {
+        matches!(self.source, Source::Note { is_retry: true, .. })
+    }
+
+    const fn identity(&self) -> Option<&Identity> {
+        if let Source::Note { identity, .. } = &self.source { Some(identity) } else { None }
     }
 
     const fn is_action(&self) -> bool {
@@ -114,8 +137,8 @@ impl Headline {
 pub(crate) struct Headlines {
     /// Every wording, in the order of their steps.
     wordings: VecDeque<Headline>,
-    /// The moments of the user's actions.
-    actions: Vec<Moment>,
+    /// The steps of the user's actions.
+    actions: Vec<u64>,
     /// The key notes that were told, by their steps.
     notes: Vec<(u64, Identity)>,
 }
@@ -147,41 +170,44 @@ impl Headlines {
     }
 
     /// The most important headline from the user's last action up to this step, with its detail.
+    /// A violation is left to the status.
     pub(crate) fn last_result(&self, step: u64) -> Option<Sentence> {
-        let action = self.actions.iter().rfind(|action| action.step <= step)?;
-        let since = || self.latest_first(step).take_while(|headline| action.step <= headline.step);
-        let result = since().min_by_key(|headline| Reverse(headline.importance()))?;
+        let action = *self.actions.iter().rfind(|action| **action <= step)?;
+        let mut since: Vec<&Headline> =
+            self.latest_first(step).take_while(|headline| action <= headline.step).collect();
+        // An attempt that had to be repeated has come to nothing.
+        let retries: Vec<&Identity> = since
+            .iter()
+            .filter(|headline| headline.is_retry())
+            .filter_map(|retry| retry.identity())
+            .collect();
+        since.retain(|headline| match &headline.source {
+            Source::Note { identity, .. } => !retries.iter().any(|retry| retry.is_like(identity)),
+            // The status says that nobody leads, and why.
+            Source::Lane(Topic::Leader, health, _) => *health == Health::Normal,
+            Source::Action(_) | Source::Lane(..) | Source::Reply => true,
+            Source::Violation => false,
+        });
+        let result = since.iter().min_by_key(|headline| Reverse(headline.importance()))?;
         let Narration { headline, detail, .. } = result.narration.clone();
-        let wait_us = result.at_us - action.at.0;
-        let cause = since()
-            .find(|headline| matches!(headline.source, Source::Note { rank: CAUSE_RANK.., .. }));
-        let last_note = since().find(|headline| headline.is_note());
+        let cause = since.iter().find(|headline| CAUSE_RANK <= headline.rank());
+        let last_note = since.iter().find(|headline| 0 < headline.rank());
         let text_of = |headline: &Headline| headline.narration.headline.clone();
-        let sentences = match (&result.source, last_note) {
-            // No lane has measured how long this took.
-            (Source::Note { .. }, _) if NOTABLE_WAIT_US <= wait_us => {
-                let wait = format!("That is {} after your action.", rounded_duration(wait_us));
-                let earlier = cause.filter(|cause| cause.step < result.step).map(text_of);
-                [Sentence::join(earlier.into_iter().chain([headline]), " "), wait.into()]
-            }
-            // A bare reply says little without the commit before it, or the notification after it.
-            (Source::Reply, Some(note)) if detail.is_empty() => {
-                let note = cause.unwrap_or(note);
+        let sentences = match (&result.source, cause.or(last_note)) {
+            // A bare reply or note says little without the cause before it, or the notification after it.
+            (Source::Reply | Source::Note { .. }, Some(note))
+                if detail.is_empty() && note.number != result.number =>
+            {
                 let noted = text_of(note);
                 if note.step < result.step { [noted, headline] } else { [headline, noted] }
             }
-            // The status names the invariant, so the evidence and what has followed are left.
-            (Source::Violation(_), Some(note)) if result.step < note.step => {
-                [detail, text_of(note)]
-            }
-            (Source::Violation(_), _) => return Some(detail),
             // The status says who holds it. A routine release must not hide what went wrong.
             (Source::Lane(topic @ Topic::Holder(_), _, own), _) if !detail.is_empty() => {
-                let mut changes = since().filter(|headline| headline.topic() == Some(topic));
-                let trouble = changes.find_map(Headline::ended_trouble).filter(|_| own.is_none());
+                let mut changes = since.iter().filter(|headline| headline.topic() == Some(topic));
+                let trouble = changes.find_map(|change| change.ended_trouble());
                 match cause.filter(|cause| result.step < cause.step) {
                     Some(later) => [detail, text_of(later)],
-                    None => [trouble.unwrap_or_default(), detail],
+                    None => [trouble.filter(|_| own.is_none()).unwrap_or_default(), detail],
                 }
             }
             _ => [headline, detail],
@@ -196,19 +222,20 @@ impl Headlines {
 
     pub(super) fn truncate(&mut self, steps: u64) {
         self.wordings.retain(|headline| headline.step <= steps);
-        self.actions.retain(|action| action.step <= steps);
+        self.actions.retain(|action| *action <= steps);
         self.notes.retain(|(step, _)| *step <= steps);
     }
 
     pub(super) fn record(&mut self, seen: Seen<'_>) {
         let step = seen.run.world().steps();
         if seen.is_intervention {
-            self.actions.push(Moment { step, at: seen.step.at });
+            self.actions.push(step);
         }
         let notes = NoteEvent::all(seen.run, seen.events);
         let change = lane_change(seen.run.world(), seen.tracker, seen.lanes);
         let reply = seen.requests.and_then(|requests| requests.reply_in(step));
-        let mut violation = self.new_violation(seen);
+        let violations = violation::since(seen.run.violations(), step);
+        let mut violation = violation::principal(violations, None, &Lanes::default());
 
         if seen.is_intervention {
             // What it changes at once is its consequence.
@@ -216,8 +243,8 @@ impl Headlines {
             self.add_action(change.map(|change| change.text).or(noted), seen);
         } else if let Some(change) = change {
             // Two holders are the violation itself, so it needs no headline of its own.
-            let same_event = if change.health == Health::Unsafe { violation.take() } else { None };
-            self.add_change(change, same_event, &notes, seen);
+            violation.take_if(|_| change.health == Health::Unsafe);
+            self.add_change(change, &notes, seen);
         } else if reply.is_none() {
             self.add_note(&notes, seen);
         }
@@ -230,9 +257,9 @@ impl Headlines {
             self.add(with_detail(ending.text(), reason), Source::Reply, seen);
         }
         if let Some(violation) = violation {
-            let evidence = violation.message.clone().finished();
-            let narration = with_detail(violation_sentence(violation), Some(evidence));
-            self.add(narration, Source::Violation(violation.invariant.name), seen);
+            let excuse = violation.broken_assumption.clone().map(Sentence::from);
+            let narration = with_detail(violation.message.clone().finished(), excuse);
+            self.add(narration, Source::Violation, seen);
         }
     }
 
@@ -240,8 +267,11 @@ impl Headlines {
         self.at(u64::MAX)
     }
 
-    fn last_action_step(&self) -> u64 {
-        self.actions.last().map_or(0, |action| action.step)
+    /// The key notes that were told since the user's last action.
+    fn recent_notes(&self) -> impl Iterator<Item = &Identity> {
+        let action = self.actions.last().copied().unwrap_or(0);
+        let first = self.notes.partition_point(|(step, _)| *step < action);
+        self.notes[first..].iter().map(|(_, identity)| identity)
     }
 
     fn add(&mut self, narration: Narration, source: Source, seen: Seen<'_>) {
@@ -291,22 +321,15 @@ impl Headlines {
         self.add(narration, Source::Action(vec![choice.clone()]), seen);
     }
 
-    fn add_change(
-        &mut self,
-        change: LaneChange,
-        violation: Option<&Violation>,
-        notes: &[NoteEvent],
-        seen: Seen<'_>,
-    ) {
+    fn add_change(&mut self, change: LaneChange, notes: &[NoteEvent], seen: Seen<'_>) {
         let LaneChange { text, ended_trouble, topic, health } = change;
         let reason = self.reason(notes, seen);
         // The notes of an election or of a new list say what the lane would, and how it came about.
         let is_told_by_note =
             matches!(topic, Topic::Leader | Topic::List(_)) && notes.iter().any(NoteEvent::is_news);
-        let (headline, reason) = match (violation, reason) {
-            (Some(violation), _) => (text, Some(violation_sentence(violation))),
-            (None, Some(note)) if is_told_by_note => (note, None),
-            (None, reason) => (text, reason),
+        let (headline, reason) = match reason {
+            Some(note) if is_told_by_note => (note, None),
+            reason => (text, reason),
         };
         let detail = Sentence::join(reason.into_iter().chain(ended_trouble.clone()), " ");
         self.add(
@@ -318,7 +341,7 @@ impl Headlines {
 
     /// The highest note of a step, as the second line of that step's headline.
     fn reason(&mut self, notes: &[NoteEvent], seen: Seen<'_>) -> Option<Sentence> {
-        let reasons = notes.iter().filter(|event| event.is_news() || event.is_stage());
+        let reasons = notes.iter().filter(|event| event.is_told(true));
         let best = reasons.max_by_key(|event| event.note.rank)?;
         self.remember(best, seen);
         Some(best.note.present.clone().finished())
@@ -334,17 +357,24 @@ impl Headlines {
     }
 
     fn is_repeat(&self, event: &NoteEvent) -> bool {
-        let first = self.notes.partition_point(|(step, _)| *step < self.last_action_step());
-        event.identity.is_repeat(self.notes[first..].iter().map(|(_, identity)| identity))
+        event.identity.is_repeat(self.recent_notes())
+    }
+
+    /// Whether a note is about a later round than the first of its kind, or about one that cannot
+    /// succeed, because the cluster is stalled.
+    fn is_retry(&self, identity: &Identity, seen: Seen<'_>) -> bool {
+        let world = seen.run.world();
+        let first = self.recent_notes().find(|told| told.is_like(identity));
+        first.is_some_and(|first| first != identity)
+            || identity.has_round() && world.config().system.diagnosis(world).is_some()
     }
 
     /// Tells the highest note of a step, if that is news.
     fn add_note(&mut self, notes: &[NoteEvent], seen: Seen<'_>) {
         let is_awaited = seen.requests.is_some_and(|requests| requests.pending().is_some());
-        let is_told = |event: &&NoteEvent| event.is_news() || event.is_stage() && is_awaited;
         let best = notes
             .iter()
-            .filter(is_told)
+            .filter(|event| event.is_told(is_awaited))
             .max_by_key(|event| (!self.is_repeat(event), event.note.rank));
         let Some(event) = best else { return };
         let (number, mut nodes) = self.headline_to_join(event).unzip();
@@ -360,11 +390,13 @@ impl Headlines {
             Some(_) | None => event.note.present.clone(),
         };
         let narration = with_detail(text.finished(), None);
+        let rank = if event.note.is_loss { LOSS_RANK } else { event.note.rank };
         let source = Source::Note {
             identity: event.identity.clone(),
             nodes: *nodes,
             plural: event.note.plural.clone(),
-            rank: if event.note.is_loss { LOSS_RANK } else { event.note.rank },
+            rank,
+            is_retry: rank < LOSS_RANK && self.is_retry(&event.identity, seen),
         };
         match number {
             Some(number) => self.word(number, narration, source, seen),
@@ -392,19 +424,6 @@ impl Headlines {
         }
         None
     }
-
-    /// The violation of this step, unless its invariant has had a headline since the last action.
-    fn new_violation<'a>(&self, Seen { run, .. }: Seen<'a>) -> Option<&'a Violation> {
-        let latest = run.violations().iter().rev();
-        let violation =
-            latest.take_while(|violation| violation.step == run.world().steps()).last()?;
-        let mut since_action =
-            self.wordings.iter().rev().take_while(|headline| !headline.is_action());
-        let is_told = since_action.any(|headline| {
-            matches!(headline.source, Source::Violation(name) if name == violation.invariant.name)
-        });
-        (!is_told).then_some(violation)
-    }
 }
 
 /// A server that is switched off as it is removed has not crashed. `earlier` is the action before.
@@ -427,10 +446,4 @@ fn departure(earlier: &[Choice<Node>], seen: Seen<'_>) -> Option<Narration> {
 
 fn with_detail(headline: Sentence, detail: Option<Sentence>) -> Narration {
     Narration { detail: detail.unwrap_or_default(), ..Narration::new(headline, "") }
-}
-
-fn violation_sentence(violation: &Violation) -> Sentence {
-    let name = violation.invariant.name;
-    let remark = if violation.is_expected() { ", as it may be under such faults" } else { "" };
-    format!("The invariant “{name}” is violated{remark}.").into()
 }

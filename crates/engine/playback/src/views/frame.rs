@@ -1,13 +1,14 @@
 //! The lists beside the picture: invariants, violations, the script, and skipped interventions.
 
 use run_format::duration::show_us;
-use run_format::{Action, Expect, Trigger};
+use run_format::{Action, Trigger};
 use system_api::Cluster;
 use verify::{ActionState, Property, Run, Script, SkippedIntervention, Violation};
 use view_model::{
     ActionStatus, InvariantState, InvariantStatus, ScriptAction, Skipped, ViolationReport,
 };
 
+use crate::timeline::Timeline;
 use crate::wording::ignored;
 
 /// See [`view_model::Frame::violation`].
@@ -16,13 +17,8 @@ pub(crate) fn violation(run: &Run<Cluster>) -> Option<ViolationReport> {
 }
 
 /// See [`view_model::Frame::reported`].
-pub(crate) fn reported_violation(
-    run: &Run<Cluster>,
-    expect: Option<&Expect>,
-) -> Option<ViolationReport> {
-    let is_named = |it: &&Violation| matches!(expect, Some(Expect::Violates(name)) if name == it.invariant.name);
-    let named = run.violations().iter().filter(|it| !it.is_expected()).find(is_named);
-    named.or(run.unexpected()).or(run.violations().last()).map(violation_report)
+pub(crate) fn reported_violation(timeline: &Timeline) -> Option<ViolationReport> {
+    timeline.current_violation().map(violation_report)
 }
 
 pub(crate) fn invariants(run: &Run<Cluster>) -> Vec<InvariantStatus> {

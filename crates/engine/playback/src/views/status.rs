@@ -2,15 +2,21 @@
 //!
 //! Invariant: apart from a violation, it reads only the present.
 
+mod cuts;
+
 use protocol::{NodeId, NodeSet};
 use sim::{Sentence, World, sentence};
-use system_api::{Cluster, can_deliver};
-use view_model::{Health, Lane, LaneValue, Lanes, ResourceKind, RunStatus, StatusClaim, Topic};
+use system_api::Cluster;
+use view_model::{
+    Health, Lane, LaneValue, Lanes, ResourceKind, RunStatus, StatusClaim, Topic, rounded_duration,
+};
 
+use self::cuts::Cuts;
 use crate::observe::request::Request;
 use crate::timeline::Timeline;
 
 const SENTENCES_MAX: usize = 2;
+const ALL_UP: &str = "all servers are up";
 
 type Part = (StatusClaim, Sentence);
 
@@ -42,10 +48,10 @@ pub(crate) fn status(timeline: &Timeline, spares: NodeSet, request: Option<&Requ
     let data = data.map(|(copies, clause)| (StatusClaim::Data(copies), clause));
 
     let service = present.service();
+    let has_service = service.is_some();
     let has_conflict = matches!(service, Some((StatusClaim::Lane(_, LaneValue::Conflict(_)), _)));
     let diagnosis = config.system.diagnosis(world);
-    // A diagnosis has the state of the servers in it.
-    let servers = if diagnosis.is_some() { None } else { present.servers() };
+    let servers = present.servers(diagnosis.is_some());
     let obstacle = diagnosis.map(Sentence::from).or_else(|| config.system.impairment(world));
     let trouble = obstacle
         .map(|clause| (StatusClaim::Diagnosis, clause))
@@ -54,28 +60,33 @@ pub(crate) fn status(timeline: &Timeline, spares: NodeSet, request: Option<&Requ
             request.map(|request| (StatusClaim::Waits(request.client), request.wait_clause(world)))
         });
 
-    // Behind a service, the servers matter less than its data, unless two of them lead.
-    let has_stale =
-        matches!(&servers, Some((StatusClaim::Servers { stale, .. }, _)) if !stale.is_empty());
-    let last = if service.is_some() && has_value && !has_stale {
-        [data, servers]
-    } else {
-        [servers, data]
-    };
     // Two holders are the violation itself.
-    let first = if has_conflict {
-        [service, trouble, None]
+    let mut parts: Vec<Part> = if has_conflict {
+        [service, trouble].into_iter().flatten().collect()
     } else {
-        [present.violation(), trouble, service]
+        [present.violation(), trouble, service].into_iter().flatten().collect()
     };
-    let mut parts: Vec<Part> =
-        first.into_iter().chain(last).flatten().take(SENTENCES_MAX).collect();
+    if servers.as_ref().is_some_and(|(claim, _)| is_about_fault(claim)) {
+        // Nothing else says which nodes are missing, so that always has room.
+        parts.truncate(SENTENCES_MAX - 1);
+        parts.extend(servers.into_iter().chain(data));
+    } else if has_service && has_value {
+        // Behind a service, healthy servers matter less than its data.
+        parts.extend(data.into_iter().chain(servers));
+    } else {
+        parts.extend(servers.into_iter().chain(data));
+    }
+    parts.truncate(SENTENCES_MAX);
     if parts.is_empty() {
         let nobody = NodeSet::default();
-        parts.push((
-            StatusClaim::Servers { leader: None, stale: nobody, down: nobody },
-            "all servers are up".into(),
-        ));
+        let claim = StatusClaim::Servers {
+            leader: None,
+            stale: nobody,
+            down: nobody,
+            cut_off: nobody,
+            cut_links: 0,
+        };
+        parts.push((claim, ALL_UP.into()));
     }
     RunStatus(parts)
 }
@@ -92,11 +103,14 @@ impl Present<'_> {
     /// An expected violation is the result of one experiment, and must not hide that of the next.
     fn violation(&self) -> Option<Part> {
         let last_action = self.lanes.injections.last().map_or(0, |action| action.step);
-        let mut violations = self.timeline.playhead().run.violations().iter();
-        let violation = violations
-            .find(|violation| !violation.is_expected() || last_action <= violation.step)?;
-        let clause = format!("“{}” has been violated", violation.invariant.name);
-        Some((StatusClaim::Violation(violation.step), clause.into()))
+        let violation = self.timeline.current_violation()?;
+        if violation.is_expected() && violation.step < last_action {
+            return None;
+        }
+        // The evidence describes that moment, which is over.
+        let time = rounded_duration(violation.at.0);
+        let clause = sentence!(self.world, "at {time}: {}", violation.message);
+        Some((StatusClaim::Violation(violation.step), clause))
     }
 
     fn lingering(&self) -> Option<Part> {
@@ -131,25 +145,51 @@ impl Present<'_> {
         Some((StatusClaim::Lane(lane.topic.clone(), lane.last().value.clone()), clause))
     }
 
-    /// Who leads the servers, and which of them are missing.
-    fn servers(&self) -> Option<Part> {
-        let down: NodeSet = self.servers.iter().filter(|node| self.is_down(*node)).collect();
-        let stale = self.value(&Topic::StaleLeaders).nodes();
-        let leader = self.value(&Topic::Leader).nodes().first();
-        let claim = StatusClaim::Servers { leader, stale, down };
-        let absence = self.absence(leader, down);
-        let Some(lane) = self.lanes.get(&Topic::Leader) else { return Some((claim, absence?)) };
-
-        let leads = self.leader_clause(lane);
-        let clause = if !stale.is_empty() {
-            let verbs = ["still believes that it leads", "still believe that they lead"];
-            sentence!(self.world, "{}, but {}", leads, self.lanes.subject_and_verb(stale, verbs))
-        } else if let Some(absence) = absence {
-            sentence!(self.world, "{}, and {}", leads, absence)
-        } else {
-            leads
+    /// Who leads the servers, and which of them are missing. `is_stalled` says that a diagnosis has
+    /// told already why nobody leads.
+    fn servers(&self, is_stalled: bool) -> Option<Part> {
+        let world = self.world;
+        let those = |test: &dyn Fn(NodeId) -> bool| {
+            self.servers.iter().filter(|node| test(*node)).collect::<NodeSet>()
         };
-        Some((claim, clause))
+        let leader = self.value(&Topic::Leader).nodes().first();
+        let stale = self.value(&Topic::StaleLeaders).nodes();
+        let down = those(&|node| self.is_down(node));
+        let paused = those(&|node| world.host(node).is_some_and(|host| host.paused));
+        let byzantine = those(&|node| world.config().system.status(world, node).is_byzantine);
+        let Cuts { cut_off, links } = Cuts::of(world, self.servers);
+
+        let mut clauses = Vec::new();
+        if let Some(lane) = self.lanes.get(&Topic::Leader)
+            && (leader.is_some() || !is_stalled)
+        {
+            clauses.push(self.leader_clause(lane));
+        }
+        for (nodes, verbs) in [
+            (stale, ["still believes that it leads", "still believe that they lead"]),
+            (down, ["is down", "are down"]),
+            (paused, ["is paused", "are paused"]),
+            (byzantine, ["is Byzantine", "are Byzantine"]),
+            (cut_off, ["is cut off", "are cut off"]),
+        ] {
+            if !nodes.is_empty() {
+                clauses.push(self.lanes.subject_and_verb(nodes, verbs));
+            }
+        }
+        match links[..] {
+            [] => {}
+            [(one, other)] => {
+                clauses.push(sentence!(world, "the link between {} and {} is cut", one, other));
+            }
+            _ => clauses.push(format!("{} links are cut", links.len()).into()),
+        }
+
+        let mut clause = clauses.pop()?;
+        if !clauses.is_empty() {
+            clause = sentence!(world, "{}, and {}", Sentence::join(clauses, ", "), clause);
+        }
+        let cut_links = links.len();
+        Some((StatusClaim::Servers { leader, stale, down, cut_off, cut_links }, clause))
     }
 
     fn leader_clause(&self, lane: &Lane) -> Sentence {
@@ -172,30 +212,10 @@ impl Present<'_> {
             if matches!(value, LaneValue::Stuck { .. }) { " but commits nothing" } else { "" };
         sentence!(self.world, "{} is the {noun}{stuck}", leader)
     }
+}
 
-    /// The servers with the most serious kind of fault.
-    fn absence(&self, leader: Option<NodeId>, down: NodeSet) -> Option<Sentence> {
-        let world = self.world;
-        let those = |test: &dyn Fn(NodeId) -> bool| {
-            self.servers.iter().filter(|node| test(*node)).collect::<NodeSet>()
-        };
-        let is_cut_off = |node| {
-            world.active_faults().isolated.contains(node)
-                || leader.is_some_and(|leader| leader != node && !can_deliver(world, leader, node))
-        };
-        let kinds = [
-            (down, ["is down", "are down"]),
-            (
-                those(&|node| world.host(node).is_some_and(|host| host.paused)),
-                ["is paused", "are paused"],
-            ),
-            (those(&is_cut_off), ["is cut off", "are cut off"]),
-            (
-                those(&|node| world.config().system.status(world, node).is_byzantine),
-                ["is Byzantine", "are Byzantine"],
-            ),
-        ];
-        let (nodes, verbs) = kinds.into_iter().find(|(nodes, _)| !nodes.is_empty())?;
-        Some(self.lanes.subject_and_verb(nodes, verbs))
-    }
+/// Whether this claim says that a server is missing, or that two of them lead.
+fn is_about_fault(claim: &StatusClaim) -> bool {
+    let StatusClaim::Servers { stale, down, cut_off, cut_links, .. } = claim else { return false };
+    !stale.union(*down).union(*cut_off).is_empty() || 0 < *cut_links
 }

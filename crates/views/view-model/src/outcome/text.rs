@@ -65,7 +65,7 @@ impl Outcome {
                 self.lanes.change(self.lanes.get(topic).expect("a change has a lane"), *index)
             }
             FindingKind::Note(note, _) => note.present.clone(),
-            FindingKind::Violation { invariant, .. } => format!("{invariant} is violated").into(),
+            FindingKind::Violation { evidence, .. } => evidence.clone(),
             FindingKind::Diagnosis(diagnosis) => diagnosis.clone(),
         }
     }
@@ -134,12 +134,13 @@ impl Outcome {
             0..INSTANT_US => "At once".to_owned(),
             _ => format!("{} later", rounded_duration(elapsed_us)),
         };
-        let headline = sentence!(self.lanes, "{opening}, {}", self.clause(finding)).finished();
-        let detail = if let FindingKind::Violation { evidence, .. } = &finding.kind {
-            evidence.clone()
-        } else {
-            Sentence::default()
+        let clause = self.clause(finding);
+        let FindingKind::Violation { invariant, .. } = &finding.kind else {
+            return Narration::new(sentence!(self.lanes, "{opening}, {}", clause).finished(), "");
         };
+        // Evidence is a sentence of its own, which may begin with a capital.
+        let headline = sentence!(self.lanes, "{opening}: {}", clause).finished();
+        let detail = format!("That violates “{invariant}”.").into();
         Narration { headline, detail, ..Narration::default() }
     }
 

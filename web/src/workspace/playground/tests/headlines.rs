@@ -75,7 +75,7 @@ fn repair_tells_the_rejection_and_the_step_back() {
     visitor.reads("s2 is the leader");
     visitor.fault("s5", FaultAction::Crash);
     visitor.reads("s5 catches up");
-    visitor.reads("because it has no entry 2. / s2 lowers nextIndex for s5 to 2");
+    visitor.reads("because it has no entry 4. / s2 lowers nextIndex for s5 to 4");
     visitor.ends_with("All 5 logs agree, and x = 9");
 }
 
@@ -139,7 +139,7 @@ fn isolated_registry_moves_no_node() {
 fn endless_campaign_keeps_one_headline() {
     let mut visitor = visit("raft");
     visitor.fault("s5", FaultAction::Isolate);
-    visitor.reads("asks for votes in term 4");
+    visitor.reads("asks for votes in term 2");
     visitor.ends_with("s1 leads term 1, and s5 is cut off");
     assert_eq!(visitor.user.0.pane().run.simulation.headlines(u64::MAX, 9).len(), 4);
 }
@@ -151,10 +151,8 @@ fn rewind_shows_the_wording_of_that_moment() {
     let mut screens = Vec::new();
     for _ in 0..50 {
         visitor.user.frame();
-        screens.push((
-            visitor.user.0.pane().position().step,
-            visitor.user.0.pane().data.frame.narration.clone(),
-        ));
+        let pane = visitor.user.0.pane();
+        screens.push((pane.position().step, pane.run.simulation.captions().narration()));
     }
     assert!(format!("{screens:?}").contains("c1, c2 and c3"), "{screens:?}");
     for (step, wording) in screens {

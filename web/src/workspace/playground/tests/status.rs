@@ -52,7 +52,7 @@ fn cut_off_client_hears_of_no_spare_and_no_other_commit() {
     let mut visitor = Visitor::new("raft", 0.0);
     visitor.cut_off(&["s1", "c1"]);
     visitor.press("c1", "Write");
-    visitor.reads("but s1 still believes that it leads. s1 has x = 7 on 1 of 5 servers");
+    visitor.reads("s1 still believes that it leads, and s1 and c1 are cut off. s1 has x = 7 on 1 of 5 servers");
     let mut labels = String::new();
     for _ in 0..100 {
         visitor.watch(0.25);
@@ -89,4 +89,40 @@ fn why_explains_the_status() {
     let content = visitor.user.0.view.explanation.content.as_ref().unwrap();
     let title = &content.why.as_ref().unwrap().title;
     assert!(title.starts_with(&visitor.leader()) && title.contains("leader"), "{title}");
+}
+
+#[test]
+fn violation_is_told_in_plain_words_and_as_past() {
+    let mut visitor = Visitor::new("registry", 0.0);
+    visitor.enter("crash r1; crash i1");
+    visitor.watch(6.0);
+    visitor.enter("restart r1");
+    visitor.watch(40.0);
+    let screen = visitor.screen();
+    assert!(screen.contains("/ At ") && !screen.contains("still lists"), "{screen}");
+    assert!(!visitor.has_seen("violated") && !visitor.has_seen("successfully"));
+}
+
+#[test]
+fn minority_is_cut_off() {
+    let mut visitor = Visitor::new("redis", 0.0);
+    visitor.act(|user| _ = user.row(PlaygroundIntent::Setting("deployment", "sentinel".into())));
+    visitor.cut_off(&["s1", "c1"]);
+    visitor.ends_with("s1 and c1 are cut off");
+    assert!(!visitor.has_seen("db1 are cut off"));
+}
+
+#[test]
+fn cut_link_is_named() {
+    let mut visitor = Visitor::new("raft", 0.0);
+    visitor.enter("cut s2 s3");
+    visitor.ends_with("s1 leads term 1, and the link between s2 and s3 is cut.");
+}
+
+#[test]
+fn logs_differ_until_a_leader_has_the_newest() {
+    let mut visitor = Visitor::new("raft", 0.0);
+    let logs = ["1 1 2", "1 1 2", "1 1 2", "1 1 3", "1"].map(str::to_owned);
+    visitor.user.act(|page, fx| page.start_from(&logs, fx));
+    assert!(visitor.screen().ends_with("The logs differ."), "{}", visitor.screen());
 }

@@ -6,12 +6,11 @@ use scene::Order;
 use sim::Sentence;
 use system_api::Cluster;
 use verify::{Run, Violation};
-use view_model::{
-    Baseline, Effect, Finding, FindingKind, Health, Lane, LaneValue, Lanes, Outcome, Topic,
-};
+use view_model::{Baseline, Effect, Finding, FindingKind, Lane, LaneValue, Lanes, Outcome, Topic};
 
 use super::comparison::Comparison;
 use super::record::Record;
+use crate::observe::violation;
 
 /// The most key notes among the findings, and the most commands of the script.
 const NOTES_MAX: usize = 3;
@@ -148,8 +147,7 @@ impl<'a> Runs<'a> {
     }
 
     fn violations_in(self, record: &'a Record) -> &'a [Violation] {
-        let violations = record.run.violations();
-        &violations[violations.partition_point(|violation| violation.step < self.fork.from_step)..]
+        violation::since(record.run.violations(), self.fork.from_step)
     }
 
     /// The interventions, and the first commands of the script that have changed a lane.
@@ -165,7 +163,7 @@ impl<'a> Runs<'a> {
     }
 
     fn violation(self) -> Option<Finding> {
-        let violation = most_telling(self.violations(), &self.actual.lanes)?;
+        let violation = violation::principal(self.violations(), None, &self.actual.lanes)?;
         let mut usual = self.violations_in(self.whole_baseline).iter();
         let is_new = usual.all(|usual| usual.invariant != violation.invariant);
         Some(Finding { is_new, ..of_violation(violation) })
@@ -263,22 +261,6 @@ fn changes(comparison: Comparison<'_>, lane: &Lane, effect: Effect) -> Vec<Findi
     };
     let changes = indices.into_iter().map(|index| change(lane, index));
     changes.filter(|finding| comparison.from_step <= finding.step).collect()
-}
-
-/// A violation that a lane shows, such as two chosen values, means more to an audience than the lemma
-/// that fails just before it.
-pub(super) fn most_telling<'a>(
-    violations: &'a [Violation],
-    lanes: &Lanes,
-) -> Option<&'a Violation> {
-    let shows_conflict = |violation: &&Violation| {
-        lanes.lanes.iter().any(|lane| {
-            let mut begun =
-                lane.intervals.iter().filter(|interval| interval.step == violation.step);
-            begun.any(|interval| lane.topic.health(&interval.value) == Health::Unsafe)
-        })
-    };
-    violations.iter().find(shows_conflict).or_else(|| violations.first())
 }
 
 pub(super) fn of_violation(violation: &Violation) -> Finding {

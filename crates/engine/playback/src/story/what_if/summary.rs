@@ -2,24 +2,24 @@
 
 use std::ops::RangeInclusive;
 
-use run_format::Expect;
 use scene::Order;
-use verify::Violation;
 use view_model::{Effect, Finding, Health, Lane, Lanes, Outcome, Topic};
 
 use super::comparison::{Comparison, concerns_users};
-use super::findings::{diagnosis, most_telling, of_violation, own_sentence};
+use super::findings::{diagnosis, of_violation, own_sentence};
 use super::record::{Goal, Recorder};
 use super::{round_trips_us, steps_max};
 use crate::input::control::StopReason;
 use crate::observe::replay::{Observation, Observer};
+use crate::observe::violation;
 use crate::timeline::Timeline;
 
 /// What the script or the user has done to the run up to the playhead, with the reason.
 pub(crate) fn summary(timeline: &Timeline) -> Outcome {
     let mut outcome = summary_of_lanes(timeline);
     let run = &timeline.playhead().run;
-    let violation = main_violation(timeline, &outcome.lanes);
+    let expect = timeline.saved().expect.as_ref();
+    let violation = violation::principal(run.violations(), expect, &outcome.lanes);
     outcome.findings.extend(violation.map(of_violation));
     // A broken rule is often only the start: the write that it has put at risk is lost later.
     if let Some(first) = violation
@@ -59,18 +59,6 @@ pub(crate) fn summary(timeline: &Timeline) -> Outcome {
     outcome.findings.extend(diagnosis(run, outcome.lanes.end_us));
     outcome.findings.order_by_key(|finding| finding.step);
     outcome
-}
-
-/// The violation that the run is about. A scenario names it, although others may come first.
-fn main_violation<'a>(timeline: &'a Timeline, lanes: &Lanes) -> Option<&'a Violation> {
-    let violations = timeline.playhead().run.violations();
-    if let Some(Expect::Violates(name)) = &timeline.saved().expect
-        && let Some(expected) =
-            violations.iter().find(|violation| violation.invariant.name.eq_ignore_ascii_case(name))
-    {
-        return Some(expected);
-    }
-    most_telling(violations, lanes)
 }
 
 /// The first sentence of that, which needs no replay.

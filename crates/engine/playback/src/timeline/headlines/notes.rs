@@ -57,12 +57,13 @@ impl NoteEvent {
         notes
     }
 
-    pub(crate) const fn is_news(&self) -> bool {
+    pub(super) const fn is_news(&self) -> bool {
         self.note.rank >= RANK_MIN
     }
 
-    pub(crate) const fn is_stage(&self) -> bool {
-        self.note.rank == STAGE_RANK
+    /// `is_awaited` says that the user waits for a reply.
+    pub(crate) const fn is_told(&self, is_awaited: bool) -> bool {
+        self.is_news() || is_awaited && self.note.rank == STAGE_RANK
     }
 }
 
@@ -70,6 +71,10 @@ impl Identity {
     /// Whether both are one event, apart from their rounds.
     pub(super) fn is_like(&self, other: &Self) -> bool {
         self.kind == other.kind && self.clients == other.clients
+    }
+
+    pub(super) const fn has_round(&self) -> bool {
+        !self.round.is_empty()
     }
 
     /// Whether it adds nothing to those since the user's last action.

@@ -97,10 +97,10 @@ impl End {
                 frame.invariants.iter().filter(|it| it.state == InvariantState::Violated);
             let name = &violated.next()?.name;
             Some(match violated.collect::<Vec<_>>()[..] {
-                [] => format!("{name} is violated{place}"),
-                [other] => format!("{name} and {} are violated{place}", other.name),
+                [] => format!("“{name}” is violated{place}"),
+                [other] => format!("“{name}” and “{}” are violated{place}", other.name),
                 ref others => {
-                    format!("{name} and {} other invariants are violated{place}", others.len())
+                    format!("“{name}” and {} other invariants are violated{place}", others.len())
                 }
             })
         };
