@@ -243,6 +243,12 @@ impl Player {
         self.free_pace.as_ref().map(FreePace::caption_changes)
     }
 
+    /// Counts a frame in which a playground does not play. Returns whether its caption has had its
+    /// time.
+    pub(crate) fn stand_still(&mut self, elapsed_ms: f64) -> bool {
+        self.free_pace.as_mut().is_none_or(|pace| pace.stand_still(elapsed_ms))
+    }
+
     /// The headline that Auto speed keeps in the caption. The playhead may have passed newer ones.
     pub(crate) fn held_headline(&self) -> Option<&Headline> {
         match self.free_caption()? {

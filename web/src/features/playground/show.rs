@@ -44,7 +44,7 @@ pub(crate) struct Show {
 pub(crate) enum Turn {
     /// It leaves the frame to the run.
     Waits,
-    /// It points, and simulated time stands still.
+    /// It points or lets the caption be read, and simulated time stands still.
     Holds,
     /// It has changed the selection or the run, or has paused.
     Acts,
@@ -113,8 +113,13 @@ impl Show {
             self.point_at(None, session, fx);
             return Turn::Acts;
         }
+        if self.has_answered {
+            return Turn::Waits;
+        }
+        // An action or the answer replaces the caption, so they wait until that can have been read.
+        let is_read = session.player.stand_still(elapsed_ms);
         match (self.experiment.steps.get(self.steps_done), self.pointed_ms) {
-            (None, _) if self.has_answered => return Turn::Waits,
+            (None, _) if !is_read => return Turn::Holds,
             (None, _) => {
                 arrive(self.due_us, session, fx);
                 self.point_at(None, session, fx);
@@ -125,7 +130,7 @@ impl Show {
                 self.point_at(Some(act), session, fx);
                 self.pointed_ms = Some(0.0);
             }
-            (Some(_), Some(pointed_ms)) if pointed_ms + elapsed_ms < POINTING_MS => {
+            (Some(_), Some(pointed_ms)) if pointed_ms + elapsed_ms < POINTING_MS || !is_read => {
                 self.pointed_ms = Some(pointed_ms + elapsed_ms);
                 return Turn::Holds;
             }

@@ -70,13 +70,13 @@ impl Hold {
     /// Follows a frame that has played for `passed_ms`. `may_rest` says that no headline is expected
     /// soon.
     pub(super) fn follow(&mut self, simulation: &Simulation, passed_ms: f64, may_rest: bool) {
-        self.shown_ms += passed_ms;
+        let is_read = self.pass(passed_ms);
         let mut waiting = recent_headlines(simulation);
         // A new wording keeps its number, so like events are told once.
         waiting.retain(|headline| self.number < headline.number && !headline.is_retry());
 
         let urgent = waiting.iter().rfind(|headline| headline.is_urgent());
-        if urgent.is_none() && self.shown_ms < HOLD_MS {
+        if urgent.is_none() && !is_read {
             return;
         }
         if let Some(&next) = urgent.or(waiting.iter().max_by_key(|headline| headline.priority())) {
@@ -97,6 +97,12 @@ impl Hold {
                 self.show(FreeCaption::Rest(rest));
             }
         }
+    }
+
+    /// Counts real time, and returns whether the caption can have been read.
+    pub(super) fn pass(&mut self, passed_ms: f64) -> bool {
+        self.shown_ms += passed_ms;
+        HOLD_MS <= self.shown_ms
     }
 
     fn show(&mut self, caption: FreeCaption) {

@@ -103,6 +103,12 @@ impl FreePace {
         self.hold.changes
     }
 
+    /// Counts `passed_ms` in which the run has stood still. Returns whether the caption has had its
+    /// time.
+    pub fn stand_still(&mut self, passed_ms: f64) -> bool {
+        self.hold.pass(passed_ms)
+    }
+
     /// The current speed, in simulated microseconds per real millisecond.
     pub fn speed(&self) -> f64 {
         self.stretch().0

@@ -10,11 +10,11 @@ const HOLD_MS: f64 = 1_500.0;
 const SHOW_FRAMES: usize = 130;
 
 impl User {
-    /// What may replace a caption at once: an action, a violation, or a pause.
-    fn interruptions(&self) -> (usize, Option<u64>, bool) {
+    /// What may replace a caption at once: an action or a violation.
+    fn interruptions(&self) -> (usize, Option<u64>) {
         let pane = self.0.pane();
         let violation = pane.data.frame.reported.as_ref().map(|report| report.step);
-        (pane.run.simulation.interventions_made(), violation, self.0.session.player.is_playing())
+        (pane.run.simulation.interventions_made(), violation)
     }
 
     /// Watches, and returns each caption that has gone by itself, with how long it had stayed.
