@@ -6,7 +6,7 @@
 use protocol::{NodeId, NodeSet};
 use run_format::given::{Notation, stored_rows};
 
-use crate::{Config, Disk, Roster, SettingError, SettingValues, Settings};
+use crate::{Config, Disk, Roster, SettingError, SettingValues, Settings, Verdict};
 
 /// What a system supplies if its runs can start from a given state.
 pub struct GivenState {
@@ -14,12 +14,16 @@ pub struct GivenState {
     pub key: &'static str,
     /// The keys of further settings that belong to the state.
     pub other_keys: &'static [&'static str],
+    /// The keys of the settings that decide which states can occur.
+    pub rule_keys: &'static [&'static str],
     /// What is given, as in “Set logs…”.
     pub noun: &'static str,
+    /// What the rows hold, as in “These logs can occur.”
+    pub subject: &'static str,
+    /// The algorithm that a verdict is about, in a sentence.
+    pub scope: &'static str,
     /// What to type, in a sentence.
     pub instruction: &'static str,
-    /// What the prediction tells, as in “Hide who can win”.
-    pub question: &'static str,
     /// What to do once the run has opened, in a sentence.
     pub invitation: &'static str,
     /// The title and the rows of each example.
@@ -28,6 +32,8 @@ pub struct GivenState {
     pub disks: fn(&Config) -> Vec<Disk>,
     /// What follows from the state of such a run.
     pub predict: fn(&Config) -> Prediction,
+    /// The planner, for such a run without a bug. `None` until the part `tools` has loaded.
+    pub reach: fn(&Config) -> Option<Verdict>,
 }
 
 impl GivenState {
@@ -62,6 +68,11 @@ impl GivenState {
     /// An error in the row with this index.
     pub fn error(&self, row: usize, reason: String) -> SettingError {
         SettingError { row: Some(row), ..SettingError::new(self.key, reason) }
+    }
+
+    /// The error for a row that breaks a rule of the protocol.
+    pub fn broken_rule(&self, row: usize, reason: String) -> SettingError {
+        SettingError { breaks_rule: true, ..self.error(row, reason) }
     }
 }
 

@@ -69,6 +69,7 @@ mod playground;
 #[cfg(debug_assertions)]
 mod precompile;
 mod presentation;
+mod reach;
 pub mod recording;
 mod roles;
 mod roster;
@@ -116,6 +117,7 @@ pub use playground::{ClusterButton, Membership, Playground, Switch};
 #[cfg(debug_assertions)]
 pub use precompile::precompile;
 pub use presentation::{Presentation, is_silent, lease_gauge, note_text};
+pub use reach::{Stage, Verdict, enumeration, number_word};
 pub use roles::RoleAlias;
 pub use roster::{NodeGroup, Roster, Zone};
 pub use rounds::{RoundEvent, RoundEventKind, Rounds};

@@ -15,6 +15,8 @@ pub struct SettingError {
     pub key: Option<String>,
     /// The index of the wrong item, if the setting is a list.
     pub row: Option<usize>,
+    /// Whether the setting is a given state that is well formed, but cannot occur.
+    pub breaks_rule: bool,
     /// What is wrong, and what to enter.
     pub reason: String,
 }
@@ -27,7 +29,7 @@ impl SettingError {
 
     /// An error that is not in one setting.
     pub const fn general(reason: String) -> Self {
-        Self { key: None, row: None, reason }
+        Self { key: None, row: None, breaks_rule: false, reason }
     }
 }
 

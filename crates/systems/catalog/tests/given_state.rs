@@ -2,6 +2,7 @@
 
 mod notations;
 mod properties;
+mod reach;
 
 use protocol::{Micros, NodeId};
 use run_format::SavedRun;
@@ -109,7 +110,7 @@ fn refusals_name_the_rule_and_the_place() {
         ("raft", "logs = '1, 1', servers = 5", "“logs” lists 2"),
         ("paxos", "accepted = '1.1 x, 1.1 y, -'", "s2 has y in ballot 1.1, but s1 accepted x"),
         ("paxos", "accepted = '2.1 y, 1.1 x, 1.1 x'", "s1 has y in ballot 2.1, but s2 and s3 accepted x"),
-        ("paxos", "accepted = '1.1 x, 2.1 y, -', phase2-quorum = 1", "once a quorum has chosen"),
+        ("paxos", "accepted = '1.1 x, 2.1 y, -', phase1-quorum = 3, phase2-quorum = 1", "once a quorum has chosen"),
         ("paxos", "accepted = '0.1 x'", "the ballot “0.1”"),
         ("paxos", "accepted = '1.10 x'", "the ballot “1.10”"),
         ("paxos", "accepted = '-, -, -, -, -, -, -, -'", "at most 7"),
@@ -125,6 +126,36 @@ fn surprising_states_break_no_rule() {
     play(&saved("raft", "logs = '1 1 1 1 1 1, 1 1 3 3 3 5'", &[]), 1_000);
     // The acceptance of y in 2.2, which justified 4.2, is overwritten.
     play(&saved("paxos", "accepted = '1.1 x, 4.2 y, 3.1 x'", &[]), 1_000);
+}
+
+#[test]
+fn prepare_starts_a_ballot_only_once() {
+    let script = [
+        "s2 prepare 3.2",
+        "s2 prepare 3.2",
+        "crash s2",
+        "restart s2",
+        "s2 prepare 2.2",
+        "s2 prepare",
+    ];
+    let commands: Vec<(u64, &str)> = (1..).map(|number| 5 * number).zip(script).collect();
+    let (run, events) = play(&saved("paxos", "think = 'off'", &commands), 40);
+    let started = system_api::notes(&events).filter_map(|(_, note)| {
+        if let paxos::Note::Prepared { ballot, .. } = note {
+            Some(ballot.to_string())
+        } else {
+            None
+        }
+    });
+    assert_eq!(started.collect::<Vec<_>>(), ["3.2", "4.2"]);
+    let refused: Vec<_> =
+        run.ignored().iter().map(|ignored| (ignored.action, ignored.reason.is_some())).collect();
+    assert_eq!(refused, [(Some(1), true), (Some(4), true)]);
+    for (command, advice) in [("s2 prepare 3.1", "enter 3.2"), ("s2 prepare 0.2", "from 1 to 9999")]
+    {
+        let error = <Cluster as verify::SystemUnderTest>::choice(run.world(), command).unwrap_err();
+        assert!(error.into_reason().contains(advice), "{command}");
+    }
 }
 
 #[test]

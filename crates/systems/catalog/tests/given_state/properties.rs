@@ -13,13 +13,16 @@ use super::{config, open, play, rows_on_disk, saved};
 use crate::harness::MS;
 
 /// Each system, its setting, and settings with which the disks often differ.
-const SYSTEMS: [(&str, &str, &str); 2] = [
+pub(super) const SYSTEMS: [(&str, &str, &str); 2] = [
     ("raft", "logs", "clients = 1, election-timeout = '60ms'"),
     ("paxos", "accepted", "clients = 3, think = '5ms', ballot-timeout = '30ms', backoff = '5ms'"),
 ];
 
 /// Plays two seconds of random faults, and looks at the run before each.
-fn play_with_faults(saved: &SavedRun, mut look: impl FnMut(&Run<Cluster>)) -> Run<Cluster> {
+pub(super) fn play_with_faults(
+    saved: &SavedRun,
+    mut look: impl FnMut(&Run<Cluster>),
+) -> Run<Cluster> {
     let (mut run, script) = open(saved);
     let servers = run.world().config().roster.servers().count();
     let mut faults = RandomFaults::new(saved.seed, servers.try_into().unwrap());

@@ -105,11 +105,9 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Config), SettingErro
 /// The setting `parameters` as a JSON object. `None` if it is empty.
 fn parameters(text: &str) -> Result<Option<String>, SettingError> {
     let words: Vec<&str> = text.split([' ', ',']).filter(|word| !word.is_empty()).collect();
-    let fields = commands::named_values(&words).ok_or_else(|| SettingError {
-        row: None,
-        key: Some(PARAMETERS.key.into()),
-        reason: "Enter parameters as names with values, without spaces around =: r=2 w=2"
-            .to_owned(),
+    let fields = commands::named_values(&words).ok_or_else(|| {
+        let reason = "Enter parameters as names with values, without spaces around =: r=2 w=2";
+        SettingError::new(PARAMETERS.key, reason)
     })?;
     let fields: Vec<String> =
         fields.iter().map(|(name, value)| format!("\"{name}\":{}", value.as_str())).collect();

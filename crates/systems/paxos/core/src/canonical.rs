@@ -36,6 +36,7 @@ impl Canonical for Command {
             }
             Self::Ballot => digest.word(2),
             Self::Ask => digest.word(3),
+            Self::Prepare(ballot) => digest.variant(4, ballot),
         }
     }
 }

@@ -70,7 +70,7 @@ impl Client {
             // Misdirected inputs are ignored.
             Input::Message { .. }
             | Input::Timer(Timer::Ballot | Timer::Ask)
-            | Input::Command(Command::Ballot | Command::Ask)
+            | Input::Command(Command::Ballot | Command::Prepare(_) | Command::Ask)
             | Input::Synced(_)
             | Input::Closed { .. } => {}
         }

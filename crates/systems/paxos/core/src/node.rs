@@ -48,6 +48,8 @@ pub enum Command {
     },
     /// Makes a proposer start a ballot now, in any state.
     Ballot,
+    /// Makes a proposer start this ballot of its own, unless it may have used it before.
+    Prepare(Ballot),
     /// Makes a learner ask for a ballot now, unless it knows the chosen value.
     Ask,
 }

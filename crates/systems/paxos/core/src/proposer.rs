@@ -16,6 +16,7 @@ pub struct Proposer {
     id: NodeId,
     /// The highest round that it has used or seen.
     round: u32,
+    last_used: u32,
     value: Option<Value>,
     phase: Phase,
     /// The clients and learners that are waiting for the chosen value.
@@ -48,12 +49,17 @@ impl Proposer {
     /// Starts a proposer that has used this round before.
     pub(crate) fn boot(id: NodeId, round: u32) -> Self {
         let (phase, waiting) = (Phase::Idle, NodeSet::default());
-        Self { id, round, value: None, phase, waiting, ballots: 0 }
+        Self { id, round, last_used: round, value: None, phase, waiting, ballots: 0 }
     }
 
     /// The highest round that it has used or seen.
     pub const fn round(&self) -> u32 {
         self.round
+    }
+
+    /// The highest round that it has used. It does not know which lower ones it has.
+    pub const fn last_used(&self) -> u32 {
+        self.last_used
     }
 
     /// The value that it proposes if it is free to choose.
@@ -87,21 +93,23 @@ impl Proposer {
         self.value.get_or_insert(value);
     }
 
-    /// Starts a ballot above all that it has used or seen, and writes its round, so that it is
+    /// Starts a ballot above all that it has used, and writes its round, so that it is
     /// never used again (§2.5). The result goes to all acceptors (phase 1a).
     pub(crate) fn prepare(
         &mut self,
+        round: u32,
         reason: BallotReason,
         config: &Config,
         out: &mut impl Effects<Node>,
     ) -> Message {
-        self.round += 1;
+        self.round = self.round.max(round);
+        self.last_used = round;
         self.ballots += 1;
-        let ballot = config.ballot(self.round, self.id);
+        let ballot = config.ballot(round, self.id);
         out.note(Note::Prepared { ballot, reason });
         // After a restart, the same ballot could otherwise be sent with a second value.
         if !config.has_bug(Bug::BallotReused) {
-            out.persist(Record::Round(self.round));
+            out.persist(Record::Round(round));
         }
         out.set_timer(Timer::Ballot, config.ballot_span(self.ballots));
         self.phase = Phase::Preparing { ballot, promises: NodeSet::default(), reported: None };

@@ -79,6 +79,9 @@ impl Server {
             Input::Timer(Timer::Ballot) => self.on_ballot_timeout(out),
             Input::Timer(Timer::Ask) | Input::Command(Command::Ask) => self.ask(out),
             Input::Command(Command::Ballot) => self.start_ballot(BallotReason::Manual, out),
+            Input::Command(Command::Prepare(ballot)) => {
+                self.start_round(ballot.round, BallotReason::Manual, out)
+            }
             Input::Synced(write) => self.synced = write,
             Input::Timer(Timer::Think | Timer::Timeout)
             | Input::Command(Command::Propose { .. })
@@ -126,8 +129,17 @@ impl Server {
     }
 
     fn start_ballot(&mut self, reason: BallotReason, out: &mut impl Effects<Node>) {
+        let Some(proposer) = &self.proposer else { return };
+        self.start_round(proposer.round() + 1, reason, out);
+    }
+
+    fn start_round(&mut self, round: u32, reason: BallotReason, out: &mut impl Effects<Node>) {
         let Some(proposer) = &mut self.proposer else { return };
-        let request = proposer.prepare(reason, &self.config, out);
+        // A ballot that is used twice could be sent with two values (§2.5).
+        if round <= proposer.last_used() {
+            return;
+        }
+        let request = proposer.prepare(round, reason, &self.config, out);
         self.send_all(self.config.acceptors, request, out);
     }
 

@@ -1,11 +1,12 @@
 //! The commands that nodes accept.
 
-use paxos::Command;
+use paxos::{Ballot, Command};
 use protocol::NodeId;
 use sim::{Choice, Step, World};
 use system_api::{Button, Cluster, CommandLine, Config};
 use verify::ActionError;
 
+use crate::given::parse_ballot;
 use crate::system::{Paxos, core_config};
 
 const BUTTONS: &[Button] = &[
@@ -39,6 +40,12 @@ impl CommandLine for Paxos {
         text: &str,
     ) -> Result<Box<system_api::Message>, ActionError> {
         let tokens: Vec<&str> = text.split_whitespace().collect();
+        if let ["prepare", ballot] = tokens[..]
+            && core_config(config).proposers.contains(node)
+        {
+            let ballot = own_ballot(config, node, ballot).map_err(ActionError::Invalid)?;
+            return Ok(config.command(Command::Prepare(ballot)));
+        }
         let parsed = command(config, node, &tokens).map(|command| config.command(command));
         parsed.ok_or_else(|| system_api::unknown_command(self, config, node))
     }
@@ -46,6 +53,7 @@ impl CommandLine for Paxos {
     fn print(&self, config: &Config, command: &system_api::Message) -> String {
         match command.get() {
             Command::Ballot => "prepare".to_owned(),
+            Command::Prepare(ballot) => format!("prepare {ballot}"),
             Command::Ask => "learn".to_owned(),
             Command::Propose { value, proposer: None } => format!("propose {value}"),
             Command::Propose { value, proposer: Some(proposer) } => {
@@ -55,16 +63,19 @@ impl CommandLine for Paxos {
     }
 }
 
-/// Why a server would not ask for the chosen value.
+/// Why a server would not start a given ballot, or not ask for the chosen value.
 pub(crate) fn ignore_reason(
     world: &World<Cluster>,
     step: &Step<system_api::Node>,
 ) -> Option<String> {
     let node = match &step.choice {
-        Choice::Command(node, command) if matches!(command.get(), Command::Ask) => *node,
+        Choice::Command(node, command) => match *command.get() {
+            Command::Ask => *node,
+            Command::Prepare(ballot) => return reused_ballot(world, ballot),
+            Command::Propose { .. } | Command::Ballot => return None,
+        },
         Choice::Expire(node, timer) if timer.name() == "ask" => *node,
-        Choice::Command(..)
-        | Choice::Expire(..)
+        Choice::Expire(..)
         | Choice::Start(_)
         | Choice::Deliver(_)
         | Choice::Sync(_)
@@ -76,6 +87,27 @@ pub(crate) fn ignore_reason(
         Some(learner) => learner.chosen().map(|_| "already knows the chosen value")?,
     };
     Some(format!("{} {reason}", world.display_name(node)))
+}
+
+fn reused_ballot(world: &World<Cluster>, ballot: Ballot) -> Option<String> {
+    let server = world.process(ballot.proposer)?.get::<paxos::Node>().server()?;
+    let last_used = server.proposer()?.last_used();
+    let name = world.display_name(ballot.proposer);
+    (ballot.round <= last_used).then(|| {
+        format!("{name} has reached round {last_used}, so it may have used ballot {ballot} already")
+    })
+}
+
+/// Reads a ballot that this proposer can start. The error is a message for the user.
+fn own_ballot(config: &Config, proposer: NodeId, text: &str) -> Result<Ballot, String> {
+    let ballot = parse_ballot(text).map_err(|advice| format!("“{text}” is no ballot; {advice}"))?;
+    if ballot.proposer != proposer {
+        let (name, own) = (config.roster.name(proposer), Ballot { proposer, ..ballot });
+        return Err(format!(
+            "Ballot {ballot} belongs to another proposer; for {name}, enter {own}"
+        ));
+    }
+    Ok(ballot)
 }
 
 fn command(config: &Config, node: NodeId, tokens: &[&str]) -> Option<Command> {

@@ -4,8 +4,11 @@
 use paxos::{Ballot, Disk, Node, Proposal, Record};
 use protocol::{NodeId, NodeSet, Process, SortedMap};
 use run_format::given::{EMPTY_ROW, stored_rows};
-use system_api::{Config, ForcedValue, GivenState, Prediction, Roster, SettingError, Settings};
+use system_api::{
+    Config, ForcedValue, GivenState, Prediction, Roster, SettingError, Settings, Verdict,
+};
 
+use crate::quorums;
 use crate::system::core_config;
 
 const ROUND_MAX: u32 = 9_999;
@@ -13,9 +16,11 @@ const ROUND_MAX: u32 = 9_999;
 pub(crate) const GIVEN: GivenState = GivenState {
     key: "accepted",
     other_keys: &[],
+    rule_keys: &[quorums::PHASE_1.key, quorums::PHASE_2.key],
     noun: "acceptors",
+    subject: "acceptances",
+    scope: "For Basic Paxos with the quorum sizes of this run. An acceptor may have promised more.",
     instruction: "One line for each acceptor, with the ballot and the value that it has accepted, or a dash.",
-    question: "the next value",
     invitation: "Select a client and let it propose. Which value wins?",
     examples: &[
         ("Two values", &["1.1 x", "2.2 y", "-"]),
@@ -23,6 +28,15 @@ pub(crate) const GIVEN: GivenState = GivenState {
     ],
     disks,
     predict,
+    reach: |config| {
+        let planner = system_api::in_part!(
+            tools,
+            fn paxos_planner() -> fn(&Config) -> Verdict {
+                crate::reach::verdict
+            }
+        );
+        Some(planner?(config))
+    },
 };
 
 /// The proposal of each acceptor that has accepted one.
@@ -34,19 +48,19 @@ pub(crate) fn read(
     roster: &Roster,
     config: &paxos::Config,
 ) -> Result<Acceptances, SettingError> {
-    let error =
-        |row, acceptor, reason| GIVEN.error(row, format!("{} {reason}", roster.name(acceptor)));
+    let about = |acceptor, reason| format!("{} {reason}", roster.name(acceptor));
     let rows = stored_rows(settings.text(GIVEN.key));
     let mut accepted = Acceptances::default();
     for (row, (acceptor, text)) in config.acceptors.iter().zip(rows).enumerate() {
         if !matches!(text, "" | EMPTY_ROW) {
-            let proposal = parse_proposal(text).map_err(|reason| error(row, acceptor, reason))?;
+            let proposal =
+                parse_proposal(text).map_err(|reason| GIVEN.error(row, about(acceptor, reason)))?;
             accepted.insert(acceptor, proposal);
         }
     }
     for (row, acceptor) in config.acceptors.iter().enumerate() {
         if let Some(reason) = conflict(acceptor, &accepted, roster, config) {
-            return Err(error(row, acceptor, reason));
+            return Err(GIVEN.broken_rule(row, about(acceptor, reason)));
         }
     }
     Ok(accepted)
@@ -57,16 +71,24 @@ fn parse_proposal(text: &str) -> Result<Proposal, String> {
     let Some((ballot, value)) = text.split_once(' ') else {
         return Err(format!("has “{text}”; enter a ballot and a value, such as 2.1 x"));
     };
-    let (round, proposer) = ballot.split_once('.').unwrap_or_default();
-    let (Ok(round @ 1..=ROUND_MAX), Ok(proposer @ 1..=9_u8)) = (round.parse(), proposer.parse())
-    else {
-        return Err(format!(
-            "has the ballot “{ballot}”; enter a round from 1 to {ROUND_MAX} and a proposer from 1 to 9, such as 2.1"
-        ));
-    };
+    let ballot =
+        parse_ballot(ballot).map_err(|advice| format!("has the ballot “{ballot}”; {advice}"))?;
     let value =
         value.trim().parse().map_err(|error| format!("has the value “{value}”, which {error}"))?;
-    Ok(Proposal { ballot: Ballot { round, proposer: NodeId(proposer - 1) }, value })
+    Ok(Proposal { ballot, value })
+}
+
+/// Reads `2.1`. The error says what to enter.
+pub(crate) fn parse_ballot(text: &str) -> Result<Ballot, String> {
+    let (round, proposer) = text.split_once('.').unwrap_or_default();
+    match (round.parse(), proposer.parse()) {
+        (Ok(round @ 1..=ROUND_MAX), Ok(proposer @ 1..=9_u8)) => {
+            Ok(Ballot { round, proposer: NodeId(proposer - 1) })
+        }
+        _ => Err(format!(
+            "enter a round from 1 to {ROUND_MAX} and a proposer from 1 to 9, such as 2.1"
+        )),
+    }
 }
 
 /// Why this acceptor cannot have its proposal beside the others. It continues the acceptor's name.
@@ -80,12 +102,15 @@ fn conflict(
     config: &paxos::Config,
 ) -> Option<String> {
     let Proposal { ballot, value } = *accepted.get(acceptor)?;
+    // With disjoint quorums, a higher ballot can miss a chosen value.
+    let is_safe = config.quorums.intersect(config.acceptors);
     for (other, rival) in accepted.iter().filter(|(_, rival)| rival.value != value) {
         let holders: NodeSet =
             accepted.iter().filter(|(_, held)| *held == rival).map(|(holder, _)| holder).collect();
         let rule = if rival.ballot == ballot && other < acceptor {
             "a ballot has one value"
-        } else if rival.ballot < ballot && holders.count() >= config.acceptances_needed() {
+        } else if is_safe && rival.ballot < ballot && holders.count() >= config.acceptances_needed()
+        {
             "once a quorum has chosen a value, every higher ballot has it"
         } else {
             continue;
@@ -99,7 +124,7 @@ fn conflict(
     None
 }
 
-fn acceptances(config: &Config) -> Acceptances {
+pub(crate) fn acceptances(config: &Config) -> Acceptances {
     read(&config.settings, &config.roster, core_config(config))
         .expect("the acceptances were checked when the run was opened")
 }

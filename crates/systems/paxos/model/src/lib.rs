@@ -16,6 +16,7 @@ mod node_view;
 mod notes;
 mod playground;
 pub mod quorums;
+mod reach;
 mod rules;
 mod scenarios;
 mod settings;

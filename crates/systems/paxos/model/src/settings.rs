@@ -12,6 +12,8 @@ use crate::bugs::{BUGS, core_bug};
 use crate::{given, quorums};
 
 const ACCEPTORS_MAX: u8 = 7;
+/// The number of proposers if each server has one role.
+pub(crate) const PROPOSERS_APART: u8 = 2;
 
 /// All settings, in the order of the form.
 pub(crate) const SETTINGS: &[SettingSpec] = &[
@@ -122,12 +124,16 @@ pub(crate) fn build(settings: &mut Settings) -> Result<(Roster, Rc<Config>), Set
     let (groups, [proposers, acceptors, learners]) = match settings.text("roles") {
         "apart" => (
             vec![
-                group(1, "p", ["Proposers", "Proposer"], 2),
+                group(1, "p", ["Proposers", "Proposer"], PROPOSERS_APART),
                 NodeGroup { is_voter: true, ..group(2, "a", ["Acceptors", "Acceptor"], acceptors) },
                 group(3, "l", ["Learner", "Learner"], 1),
                 NodeGroup { zone: Zone::Column(0), ..clients },
             ],
-            [set(0, 2), set(2, acceptors), set(2 + acceptors, 1)],
+            [
+                set(0, PROPOSERS_APART),
+                set(PROPOSERS_APART, acceptors),
+                set(PROPOSERS_APART + acceptors, 1),
+            ],
         ),
         // Servers that have all three roles are peers, so they form a ring.
         _ => (vec![servers, clients], [set(0, acceptors); 3]),

@@ -4,7 +4,7 @@ use kv_server::Disk;
 use protocol::NodeId;
 use raft::{Entry, Term};
 use run_format::given::{EMPTY_ROW, stored_rows};
-use system_api::{Candidacy, Config, GivenState, Prediction, SettingError, Settings};
+use system_api::{Candidacy, Config, GivenState, Prediction, SettingError, Settings, Verdict};
 
 use crate::config::ClusterConfig;
 
@@ -14,9 +14,11 @@ pub(crate) const TERM_MAX: u64 = 99;
 pub(crate) const GIVEN: GivenState = GivenState {
     key: "logs",
     other_keys: &["term"],
+    rule_keys: &[],
     noun: "logs",
+    subject: "logs",
+    scope: "For the Raft of Figure 2, with fixed members and without no-ops.",
     instruction: "One line for each server, with the term of each entry. A dash is an empty log.",
-    question: "who can win",
     invitation: "Select a server and time it out. Who votes for it?",
     examples: &[
         (
@@ -37,22 +39,39 @@ pub(crate) const GIVEN: GivenState = GivenState {
         disks(config).into_iter().map(|disk| system_api::Disk::new(config.system, disk)).collect()
     },
     predict,
+    reach: |config| {
+        let planner = system_api::in_part!(
+            tools,
+            fn raft_planner() -> fn(&Config) -> Verdict {
+                crate::reach::verdict
+            }
+        );
+        Some(planner?(config))
+    },
 };
 
-/// The given disks, or the first rule that they break.
-pub(crate) fn read(settings: &Settings) -> Result<Vec<Disk>, SettingError> {
+/// The term of each given entry, or the first rule that the logs break.
+pub(crate) fn logs(settings: &Settings) -> Result<Vec<Vec<u64>>, SettingError> {
     let mut logs: Vec<Vec<u64>> = Vec::new();
     for (row, text) in stored_rows(settings.text(GIVEN.key)).into_iter().enumerate() {
         let name = format!("s{}", row + 1);
         let log = parse_log(text).map_err(|reason| GIVEN.error(row, format!("{name} {reason}")))?;
+        if let Some(reason) = falling_term(&log) {
+            return Err(GIVEN.broken_rule(row, format!("{name} {reason}")));
+        }
         for (number, earlier) in (1..).zip(&logs) {
             if let Some(reason) = conflict(earlier, &log) {
-                return Err(GIVEN.error(row, format!("s{number} and {name} {reason}")));
+                return Err(GIVEN.broken_rule(row, format!("s{number} and {name} {reason}")));
             }
         }
         logs.push(log);
     }
+    Ok(logs)
+}
 
+/// The given disks, or the first rule that they break.
+pub(crate) fn read(settings: &Settings) -> Result<Vec<Disk>, SettingError> {
+    let logs = logs(settings)?;
     let highest = logs.iter().flatten().copied().max().unwrap_or(0);
     let term = settings.optional_number("term").unwrap_or(highest);
     if term < highest {
@@ -84,16 +103,18 @@ fn parse_log(text: &str) -> Result<Vec<u64>, String> {
                 format!("has “{word}” at index {index}; enter a term from 1 to {TERM_MAX}")
             });
         };
-        if let Some(&previous) = terms.last()
-            && term < previous
-        {
-            return Err(format!(
-                "has term {term} at index {index}, after term {previous} (terms never fall)"
-            ));
-        }
         terms.push(term);
     }
     Ok(terms)
+}
+
+/// Where the terms of a log fall. It continues the name of its server.
+fn falling_term(log: &[u64]) -> Option<String> {
+    let (index, pair) = (2..).zip(log.windows(2)).find(|(_, pair)| pair[1] < pair[0])?;
+    Some(format!(
+        "has term {} at index {index}, after term {} (terms never fall)",
+        pair[1], pair[0]
+    ))
 }
 
 /// Why two logs cannot be in one cluster. It continues the names of their servers.

@@ -19,6 +19,7 @@ mod notes;
 mod panels;
 mod playground;
 mod presentation;
+mod reach;
 mod scenarios;
 mod script;
 mod settings;

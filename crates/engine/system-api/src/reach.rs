@@ -1,0 +1,94 @@
+//! Whether a given state can occur.
+//!
+//! Any run of Raft can be sorted by term, and any run of Paxos by ballot. That leaves a small problem
+//! without messages or time, which the system's *planner* solves. Its plan becomes an ordinary
+//! scenario on a [`Stage`], and counts only once the simulator has replayed that.
+
+mod stage;
+
+use run_format::given::stored_rows;
+use run_format::{BUG_KEY, SavedRun};
+
+pub use self::stage::Stage;
+use crate::{Config, GivenState, SettingError, SystemRef};
+
+/// Whether a given state can occur. Each text consists of whole sentences.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Verdict {
+    /// The simulator has played this scenario from an empty cluster to the state.
+    Possible {
+        /// What it takes.
+        summary: String,
+        /// It has a stop for each term or ballot.
+        scenario: Box<SavedRun>,
+    },
+    /// No run leads to the state, for this reason.
+    Impossible(String),
+    /// The planner cannot tell, for this reason.
+    Unknown(String),
+}
+
+impl Verdict {
+    /// The verdict on the given state of a run, if it has one. A state that breaks a stated rule is
+    /// impossible, although its run does not open.
+    pub fn of(system: SystemRef, run: &SavedRun) -> Result<Option<Self>, SettingError> {
+        let Some(given) = system.given_state() else { return Ok(None) };
+        let settings = system.read_settings(&run.config)?;
+        if stored_rows(settings.text(given.key)).is_empty() {
+            return Ok(None);
+        }
+        let config = match Config::read(system, run) {
+            Err(error) if !error.breaks_rule => return Err(error),
+            config => config,
+        };
+        if settings.bug().is_some() {
+            let bug = settings.text(BUG_KEY);
+            let reason =
+                format!("The search knows only the real rules, and this run has the bug “{bug}”.");
+            return Ok(Some(Self::Unknown(reason)));
+        }
+        Ok(Some(match config {
+            Ok(config) => (given.reach)(&config).expect("the tools have loaded"),
+            Err(error) => Self::Impossible(format!("{}.", error.reason)),
+        }))
+    }
+
+    /// The verdict in a sentence: “These logs can occur.”
+    pub fn headline(&self, given: &GivenState) -> String {
+        let subject = given.subject;
+        match self {
+            Self::Possible { .. } => format!("These {subject} can occur."),
+            Self::Impossible(_) => format!("These {subject} cannot occur."),
+            Self::Unknown(_) => format!("It is unknown whether these {subject} can occur."),
+        }
+    }
+
+    /// The summary or the reason.
+    pub fn detail(&self) -> &str {
+        let (Self::Possible { summary: text, .. } | Self::Impossible(text) | Self::Unknown(text)) =
+            self;
+        text
+    }
+
+    /// The verdict of a search that has given up after this many states. The limit is a count, so
+    /// that all machines agree.
+    pub fn beyond_limit(states: usize) -> Self {
+        Self::Unknown(format!("The search has reached its limit of {states} states."))
+    }
+}
+
+/// A count as prose has it: `three`, `12`.
+pub fn number_word(count: usize) -> String {
+    const WORDS: [&str; 10] =
+        ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
+    WORDS.get(count).map_or_else(|| count.to_string(), ToString::to_string)
+}
+
+/// `a, b and c`, or with another conjunction.
+pub fn enumeration(items: &[String], conjunction: &str) -> String {
+    match items {
+        [] => String::new(),
+        [only] => only.clone(),
+        [first @ .., last] => format!("{} {conjunction} {last}", first.join(", ")),
+    }
+}

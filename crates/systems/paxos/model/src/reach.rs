@@ -1,0 +1,66 @@
+//! The planner: whether given acceptances can occur.
+//!
+//! In one ballot, a quorum reports, which forces the value or leaves it free, and any acceptors
+//! accept it. [`search`] finds such ballots, and [`scenario`] plays them in the simulator.
+
+mod reason;
+mod scenario;
+mod search;
+
+use paxos::{Ballot, Proposal};
+use system_api::{Config, Verdict, enumeration, number_word};
+
+use self::search::{Failure, PROPOSERS_MAX, Problem, Round, STATES_MAX};
+use crate::given;
+use crate::settings::PROPOSERS_APART;
+use crate::system::core_config;
+
+/// The verdict on the acceptances of a run.
+pub(crate) fn verdict(config: &Config) -> Verdict {
+    let rules = core_config(config);
+    let accepted = given::acceptances(config);
+    let goal: Vec<Option<Proposal>> =
+        rules.acceptors.iter().map(|acceptor| accepted.get(acceptor).copied()).collect();
+    let quorum =
+        usize::try_from(rules.promises_needed()).expect("there are at most seven acceptors");
+    let problem = Problem { goal: &goal, quorum };
+    let mut rounds = match problem.solve(Some(PROPOSERS_MAX)) {
+        Ok(rounds) => rounds,
+        Err(Failure::Impossible) => return Verdict::Impossible(reason::explain(problem, config)),
+        Err(Failure::Limit) => return Verdict::beyond_limit(STATES_MAX),
+    };
+    // With the roles together, every acceptor is a proposer.
+    let acceptors = u8::try_from(goal.len()).expect("there are at most seven acceptors");
+    let proposers = acceptors.max(PROPOSERS_APART);
+    if let Some(fewer) =
+        (PROPOSERS_APART..=proposers).find_map(|count| problem.solve(Some(count)).ok())
+    {
+        rounds = fewer;
+    }
+    let ballots = rounds.iter().map(|round| round.proposal.ballot);
+    if let Some(ballot) = ballots.clone().find(|ballot| proposers <= ballot.proposer.0) {
+        return Verdict::Unknown(format!(
+            "They would need ballot {ballot}, but this cluster cannot have a proposer {}: it has at most {}.",
+            ballot.proposer.0 + 1,
+            number_word(proposers.into())
+        ));
+    }
+    let summary = summary(&rounds, &goal);
+    scenario::play(rounds, problem, config, summary)
+}
+
+fn summary(rounds: &[Round], goal: &[Option<Proposal>]) -> String {
+    let is_given = |ballot: &Ballot| goal.iter().flatten().any(|held| held.ballot == *ballot);
+    let ballots = rounds.iter().map(|round| round.proposal.ballot);
+    let unseen: Vec<String> =
+        ballots.filter(|ballot| !is_given(ballot)).map(|ballot| ballot.to_string()).collect();
+    match (&unseen[..], rounds.len()) {
+        ([], 0) => "Every cluster begins like this.".to_owned(),
+        ([], 1) => "It takes one ballot.".to_owned(),
+        ([], count) => format!("It takes {} ballots.", number_word(count)),
+        ([ballot], _) => format!("Only with a further ballot, such as {ballot}."),
+        (ballots, _) => {
+            format!("Only with further ballots, such as {}.", enumeration(ballots, "and"))
+        }
+    }
+}

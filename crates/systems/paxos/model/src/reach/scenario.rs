@@ -1,0 +1,172 @@
+//! Plays the ballots of a history in the simulator, with a stop for each.
+
+use paxos::{Message, Node, Phase, Proposal};
+use protocol::NodeId;
+use run_format::Detail;
+use sim::World;
+use system_api::{Cluster, Config, Stage, Verdict};
+
+use super::search::{Problem, Round, possible_quorum};
+use crate::quorums::{PHASE_1, PHASE_2};
+use crate::settings::PROPOSERS_APART;
+use crate::system::{Paxos, core_config};
+
+/// With these, a node acts only on a command or a message.
+const SETTINGS: &[(&str, &str)] = &[
+    ("clients", "1"),
+    ("think", "off"),
+    ("timeout", "10min"),
+    ("ballot-timeout", "60s"),
+    ("learning", "asking"),
+];
+
+/// The verdict is “possible” if the simulator ends with the goal.
+pub(super) fn play(
+    mut rounds: Vec<Round>,
+    problem: Problem<'_>,
+    given: &Config,
+    summary: String,
+) -> Verdict {
+    let is_apart = rounds.iter().all(|round| round.proposal.ballot.proposer.0 < PROPOSERS_APART);
+    if !is_apart {
+        problem.add_own_acceptances(&mut rounds);
+    }
+    let servers = problem.goal.len().to_string();
+    let mut settings =
+        vec![("servers", servers.as_str()), ("roles", if is_apart { "apart" } else { "together" })];
+    settings.extend(SETTINGS);
+    let quorums = [PHASE_1, PHASE_2].map(|size| (size.key, given.settings.text(size.key)));
+    settings.extend(quorums.into_iter().filter(|(_, size)| *size != PHASE_1.default));
+    let mut hide = vec![Detail::Clients, Detail::Timers];
+    hide.extend(is_apart.then(|| Detail::Node("l1".to_owned())));
+    let mut stage = Stage::new(&Paxos, "How these acceptances came about", &settings, hide);
+    stage.command("view sequence");
+    stage.stop("No acceptor has promised or accepted anything yet.");
+    for round in &rounds {
+        let caption = play_ballot(&mut stage, round, problem);
+        stage.stop(&caption);
+    }
+    let is_reached = |world: &World<Cluster>| {
+        acceptors(world).map(|node| accepted(world, node)).eq(problem.goal.iter().copied())
+    };
+    stage.finish(summary, &is_reached)
+}
+
+/// Returns the caption.
+fn play_ballot(stage: &mut Stage, round: &Round, problem: Problem<'_>) -> String {
+    let Proposal { ballot, value } = round.proposal;
+    let all: Vec<NodeId> = acceptors(stage.world()).collect();
+    let accepting: Vec<NodeId> = round.acceptors.iter().map(|index| all[*index]).collect();
+    let quorum = quorum(stage.world(), round.proposal, &accepting, problem.quorum);
+    let highest =
+        quorum.iter().filter_map(|node| Some((accepted(stage.world(), *node)?, *node))).max();
+    let (proposer, roster) = (ballot.proposer, stage.world().config().roster.clone());
+    let name = roster.name(proposer);
+
+    // A proposer keeps its first value, and a client its request, until it restarts.
+    if highest.is_none() && has_value(stage.world(), proposer) {
+        restart(stage, &name);
+    }
+    // Its messages to its own acceptor cannot be lost, but they wait for its disk.
+    let is_acceptor = all.contains(&proposer);
+    let is_late = is_acceptor && !quorum.contains(&proposer);
+    if is_late {
+        stage.command(&format!("fsync {name} constant 30ms"));
+    }
+    stage.command(&format!("{name} prepare {ballot}"));
+    if highest.is_none() {
+        if all.iter().any(|node| accepted(stage.world(), *node).is_some()) {
+            restart(stage, "c1");
+        }
+        stage.command(&format!("c1 propose {value} to {name}"));
+    }
+    let is_lost = |to: NodeId, message: &system_api::Message| match message.get() {
+        Message::Prepare(_) => !quorum.contains(&to),
+        Message::Accept(_) => !accepting.contains(&to),
+        Message::Propose(_)
+        | Message::Ask
+        | Message::Promise { .. }
+        | Message::Accepted(_)
+        | Message::Refused { .. }
+        | Message::Chosen(_) => false,
+    };
+    let loses_power = is_acceptor && !accepting.contains(&proposer);
+    if loses_power {
+        stage.play_until(&|world| has_accepted_own(world, round.proposal), &is_lost);
+        stage.command(&format!("power off {name}"));
+        stage.settle(&is_lost);
+        stage.command(&format!("restart {name}"));
+    }
+    stage.settle(&is_lost);
+    if is_late {
+        stage.command(&format!("fsync {name} normal"));
+    }
+
+    let promises = format!(
+        "{name} gets promises for ballot {ballot} from {}.",
+        roster.names(quorum.iter().copied())
+    );
+    let choice = match highest {
+        None => format!("Nothing is reported, so it proposes {value}"),
+        Some((_, reporter)) => {
+            format!("{} reports {value}, so it must propose that", roster.name(reporter))
+        }
+    };
+    let receivers = roster.names(accepting.iter().copied());
+    let result = match accepting.len() {
+        _ if loses_power => format!(
+            "It loses power before its own disk has that, so only {receivers} can accept it."
+        ),
+        count if count == all.len() => "All accept it.".to_owned(),
+        1 => format!("Only {receivers} accepts it."),
+        _ => format!("{receivers} accept it."),
+    };
+    format!("{promises} {choice}. {result}")
+}
+
+/// Acceptors whose reports allow the value, preferably the proposer's own and those that accept it.
+fn quorum(
+    world: &World<Cluster>,
+    proposal: Proposal,
+    accepting: &[NodeId],
+    size: usize,
+) -> Vec<NodeId> {
+    let all: Vec<NodeId> = acceptors(world).collect();
+    let reports: Vec<Option<Proposal>> = all.iter().map(|node| accepted(world, *node)).collect();
+    let mut quorum: Vec<NodeId> =
+        possible_quorum(&reports, proposal.value).into_iter().map(|index| all[index]).collect();
+    // The highest report has the value, and must stay.
+    let fixed = usize::from(accepted(world, quorum[0]).is_some());
+    quorum[fixed..]
+        .sort_by_key(|node| (*node != proposal.ballot.proposer, !accepting.contains(node)));
+    quorum.truncate(size);
+    quorum.sort_unstable();
+    quorum
+}
+
+fn restart(stage: &mut Stage, name: &str) {
+    stage.command(&format!("crash {name}"));
+    stage.command(&format!("restart {name}"));
+}
+
+fn acceptors(world: &World<Cluster>) -> impl Iterator<Item = NodeId> {
+    core_config(world.config()).acceptors.iter()
+}
+
+fn server(world: &World<Cluster>, node: NodeId) -> Option<&paxos::Server> {
+    world.process(node)?.get::<Node>().server()
+}
+
+fn accepted(world: &World<Cluster>, node: NodeId) -> Option<Proposal> {
+    server(world, node)?.acceptor()?.accepted()
+}
+
+fn has_value(world: &World<Cluster>, node: NodeId) -> bool {
+    server(world, node)
+        .and_then(paxos::Server::proposer)
+        .is_some_and(|proposer| proposer.value().is_some() || proposer.phase() != Phase::Idle)
+}
+
+fn has_accepted_own(world: &World<Cluster>, proposal: Proposal) -> bool {
+    accepted(world, proposal.ballot.proposer) == Some(proposal)
+}

@@ -1,0 +1,65 @@
+//! The planner: whether given logs can occur in the Raft of Figure 2, with fixed members and
+//! without no-ops.
+//!
+//! In one term, a server wins if a majority has logs no more up to date than its own. It appends
+//! entries, or none, and each follower gets any prefix of its log, or nothing. [`search`] finds such
+//! terms, or the election that is in the way, and [`scenario`] plays them in the simulator.
+
+mod caption;
+mod plan;
+mod reason;
+mod scenario;
+mod search;
+
+use system_api::{Config, Verdict, number_word};
+
+use self::plan::{Log, Plan};
+use self::search::{Failure, STATES_MAX, Search};
+use crate::given;
+
+/// The verdict on the logs of a run.
+pub(crate) fn verdict(config: &Config) -> Verdict {
+    if config.settings.number("spare") != 0 {
+        let reason = "The search knows only fixed members, and this run has spare servers. Set “spare” to 0.";
+        return Verdict::Unknown(reason.to_owned());
+    }
+    let logs =
+        given::logs(&config.settings).expect("the logs were checked when the run was opened");
+    let last_term = config.settings.optional_number("term");
+    let mut search = Search::new(&logs);
+    match search.shortest(last_term) {
+        Ok(plan) => scenario::play(&plan, &logs, summary(&plan, &logs, search.was_complete())),
+        Err(Failure::Denied(denial)) => {
+            let mut reason = reason::explain(&denial, &logs, last_term);
+            if last_term.is_some()
+                && let Ok(plan) = Search::new(&logs).shortest(None)
+            {
+                reason += &format!(" They can occur by term {}.", plan.last_term());
+            }
+            Verdict::Impossible(reason)
+        }
+        Err(Failure::Limit) => Verdict::beyond_limit(STATES_MAX),
+        Err(Failure::Undecided) => Verdict::Unknown(
+            "It would take an entry that is overwritten later, and the search finds no way to do that."
+                .to_owned(),
+        ),
+    }
+}
+
+fn summary(plan: &Plan, logs: &[Log], is_shortest: bool) -> String {
+    let last_term = plan.last_term();
+    let highest = logs.iter().flatten().copied().max().unwrap_or(0);
+    if last_term == 0 {
+        "Every cluster begins like this.".to_owned()
+    } else if last_term == highest {
+        let noun = if last_term == 1 { "term" } else { "terms" };
+        format!(
+            "It takes {} {noun}.",
+            number_word(usize::try_from(last_term).unwrap_or(usize::MAX))
+        )
+    } else if is_shortest {
+        format!("Not before term {last_term}, whose leader only sends older entries.")
+    } else {
+        format!("One way leads up to term {last_term}, whose leader only sends older entries.")
+    }
+}
