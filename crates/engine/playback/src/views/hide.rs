@@ -3,9 +3,39 @@
 use run_format::Detail;
 use scene::{Actor, GridCell, Group, PacketKind, Panel, Scene, StateLine, Subject, Tone};
 
-pub(super) fn hide(detail: &Detail, scene: &mut Scene) {
-    scene.actors.iter_mut().for_each(|actor| hide_on_node(detail, actor));
-    hide_elsewhere(detail, scene);
+pub(super) fn hide(details: &[&Detail], scene: &mut Scene) {
+    for detail in details {
+        scene.actors.iter_mut().for_each(|actor| hide_on_node(detail, actor));
+        hide_elsewhere(detail, scene);
+    }
+    // Logs on their own, without clients or commits, are about nothing but their terms.
+    let hides = |detail| details.contains(&&detail);
+    if hides(Detail::Cluster)
+        && hides(Detail::Clients)
+        && hides(Detail::Commits)
+        && !hides(Detail::Terms)
+    {
+        keep_only_terms(scene);
+    }
+}
+
+fn keep_only_terms(scene: &mut Scene) {
+    scene.comparisons.clear();
+    for panel in &mut scene.panels {
+        let Panel::Log(log) = panel else { continue };
+        if !log.has_terms() {
+            continue;
+        }
+        log.edit_rows(&|rows| {
+            for row in rows {
+                row.applied = 0;
+                for cell in row.cells.iter_mut().chain(&mut row.discarded) {
+                    cell.text.clear();
+                    cell.committed = false;
+                }
+            }
+        });
+    }
 }
 
 /// Takes the lines out of the labels that the log or the shape repeats.

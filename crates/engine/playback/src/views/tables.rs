@@ -72,9 +72,8 @@ impl Tables {
         let panels = self.panels(timeline, window, spares);
         let mut scene = picture.scene(panels, spares);
         mechanism::mark(&mut scene, timeline);
-        for detail in ScriptProgress::of(timeline).hidden_details() {
-            hide::hide(detail, &mut scene);
-        }
+        let hidden: Vec<_> = ScriptProgress::of(timeline).hidden_details().collect();
+        hide::hide(&hidden, &mut scene);
         scene
     }
 
