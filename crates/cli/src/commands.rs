@@ -11,6 +11,7 @@ mod grade;
 mod history;
 mod link;
 mod model_check;
+mod reach;
 mod replay;
 mod run;
 mod scenarios;
@@ -57,6 +58,7 @@ const MAX_TIME: &str = "max-time";
 pub(crate) enum Command {
     Run(run::Run),
     Why(why::Options),
+    Reach(reach::Options),
     /// Convert a run, a deck or an exercise to a link
     ///
     /// The link of an exercise file is for students. It has the tasks, the starters, the problems and
@@ -218,6 +220,7 @@ fn dispatch(command: &Command) -> Result<u8, Failure> {
         Command::Draw(options) => draw::draw(options)?,
         Command::Export(options) => export::export(options, &mut out)?,
         Command::Why(options) => return why::why(options, &mut out),
+        Command::Reach(options) => return reach::reach(options, &mut out),
         Command::ModelCheck(options) => return model_check::check(options, &mut out),
         Command::Shrink { run } => shrink::shrink(run, &mut out)?,
         Command::Fuzz(options) => return fuzz::fuzz(options, &mut out),

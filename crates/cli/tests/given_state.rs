@@ -25,6 +25,65 @@ fn report_begins_with_the_prediction() {
 }
 
 #[test]
+fn reach_has_a_status_for_each_verdict() {
+    for (system, settings, verdict, status, has_link) in [
+        ("raft", "logs = '1 2, 1, -'", "possible", 0, true),
+        ("raft", "logs = '1, 2, 3'", "impossible", 1, true),
+        ("raft", "logs = '1 2 3, 1 3 3'", "impossible", 1, false),
+        ("raft", "logs = '1, 2, 3', spare = 1", "unknown", 2, true),
+        ("paxos", "accepted = ['1 x', '2 x', '3 y']", "possible", 0, true),
+        ("paxos", "accepted = ['1 x', '1 y']", "impossible", 1, false),
+        ("paxos", "accepted = ['1 x', '1 y'], bug = 'ballots-collide'", "unknown", 2, false),
+    ] {
+        let file = format!("system = '{system}'\nconfig = {{ {settings} }}");
+        let report = synod(&["reach", "-", "--json"], &file).assert_status(status).json();
+        assert_eq!((&report["verdict"], report["link"].is_string()), (&json!(verdict), has_link));
+    }
+    for (file, cause) in [
+        ("system = 'redis'", "no given state"),
+        ("system = 'raft'\nconfig.logs = '0'", "enter a term"),
+    ] {
+        let stderr = synod(&["reach", "-"], file).assert_status(2).stderr;
+        assert!(stderr.contains(cause), "{stderr}");
+    }
+}
+
+#[test]
+fn spares_of_a_playground_do_not_count() {
+    let link =
+        synod(&["link", "-"], "system = 'raft'\nconfig = { logs = '1, 2, 3', spare = 2 }").stdout;
+    synod(&["reach", link.trim()], "").assert_status(2);
+    synod(&["reach", &format!("{}&playground=on", link.trim())], "").assert_status(1);
+}
+
+#[test]
+fn history_of_a_link_is_a_run() {
+    let given = synod(&["link", "-"], LOGS).stdout;
+    let report = synod(&["reach", given.trim()], "").assert_status(0).stdout;
+    assert!(
+        report.starts_with("These logs can occur.") && report.contains("2. s1 wins term 2"),
+        "{report}"
+    );
+    assert_eq!(synod(&["run", "-"], &report).assert_status(0).stderr, "");
+}
+
+#[test]
+fn impossible_state_plays_with_a_warning() {
+    for (settings, kinds) in
+        [("", vec!["impossible-state"]), (", spare = 1", vec![]), (", bug = 'half-quorum'", vec![])]
+    {
+        let file = format!(
+            "system = 'raft'\nuntil = '1ms'\nexpect = 'holds'\nconfig = {{ logs = '1, 2, 3'{settings} }}"
+        );
+        let run = synod(&["run", "-", "--json"], &file).assert_status(0);
+        let report = run.json();
+        let warnings = report["warnings"].as_array().unwrap();
+        assert_eq!(warnings.iter().map(|warning| &warning["kind"]).collect::<Vec<_>>(), kinds);
+        assert_eq!(run.stderr.contains("cannot occur"), !kinds.is_empty(), "{}", run.stderr);
+    }
+}
+
+#[test]
 fn model_check_starts_from_the_state() {
     synod(&["model-check", "raft", "--set", "logs=1 2, 1", "--ask", "-"], "").assert_status(0);
     // One ballot alone violates nothing, even with this bug.

@@ -8,6 +8,8 @@ use playback::trace::{RunEnd, TraceError, TraceOptions};
 use playback::{OpensAt, Seek, Simulation, StopReason};
 use run_format::SavedRun;
 use run_format::deck::Deck;
+use system_api::{SystemEntry, Verdict};
+use view_model::{Warning, WarningKind};
 
 use crate::base::{BUILD, Failure, STEPS, is_dash};
 use crate::input::source::{self, Input, Source};
@@ -164,7 +166,7 @@ fn run_deck(
     Ok(u8::from(0 < deck_report.failed()))
 }
 
-fn require_history(entry: &system_api::SystemEntry, saved: &SavedRun) -> Result<(), Failure> {
+fn require_history(entry: &SystemEntry, saved: &SavedRun) -> Result<(), Failure> {
     if !entry.has_history {
         let reason = "its client guarantees are checked as invariants during the run";
         let message = format!("Histories are not supported for {}: {reason}", entry.title);
@@ -185,6 +187,8 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
     let history = options.history.as_deref().map(create).transpose()?;
     let metrics = options.metrics.as_deref().map(create).transpose()?.zip(format);
     let mut sim = source::open_with_ids(&saved)?;
+    let impossible = impossible_state(entry, &saved);
+    impossible.iter().for_each(|warning| output::print_warning("", &warning.message));
     // The digest recorded at the saved position reveals whether this version diverges.
     let shared = saved.position.filter(|it| matches!(end, RunEnd::Time(us) if it.at_us <= us));
     let mut stages = shared.map(RunEnd::SavedPosition).into_iter().chain([end]);
@@ -212,7 +216,7 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
         alerts: sim.metrics().series().alerts,
         replies: if replays { playback::replies(sim.timeline()) } else { Vec::new() },
         lists_invariants: options.invariants,
-        warnings: sim.setup().warnings(),
+        warnings: sim.setup().warnings().into_iter().chain(impossible).collect(),
         transcript: sim.timeline().transcript(),
         console: options.console,
         source: None,
@@ -245,6 +249,15 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
         out.finish()?;
     }
     Ok(result)
+}
+
+/// The warning for a run that starts from a state which cannot occur.
+fn impossible_state(entry: &SystemEntry, saved: &SavedRun) -> Option<Warning> {
+    let Ok(Some(verdict @ Verdict::Impossible(_))) = Verdict::of(entry.system, saved) else {
+        return None;
+    };
+    let message = format!("{} {}", verdict.headline(entry.system.given_state()?), verdict.detail());
+    Some(Warning { kind: WarningKind::ImpossibleState, message })
 }
 
 /// The metrics of a run at this time, over this many seeds.

@@ -9,6 +9,7 @@ use catalog::links::{Form, Link, LinkContent, LinkedDeck, Links};
 use run_format::deck::Deck;
 use run_format::link::Fit;
 use run_format::{FileError, SavedRun, file, is_link, link, normalize};
+use system_api::Config;
 use view_model::Warning;
 
 use crate::base::{Failure, is_dash};
@@ -137,11 +138,26 @@ pub(crate) fn open(name: &OsStr) -> Result<SavedRun, Failure> {
     open_run(name, Part::LinkedSlide)
 }
 
-fn open_run(name: &OsStr, part: Part<'_>) -> Result<SavedRun, Failure> {
-    match open_with_divergence(name, part)?.0 {
-        Input::Runs(runs) => Ok(runs.0),
-        Input::Deck(_) => unreachable!("only the whole of a deck is one"),
+/// Like [`open`], for a question about the given state of the run. That state may break a rule, so
+/// that the run does not open.
+pub(crate) fn open_given_state(name: &OsStr) -> Result<SavedRun, Failure> {
+    let (text, prefix) = load(name)?;
+    let link = Link::parse_file(&text);
+    if let LinkContent::Runs(runs) = &link.content
+        && let Some(entry) = catalog::find(&runs.first.system)
+        && Config::read(entry.system, &runs.first).is_err_and(|error| error.breaks_rule)
+    {
+        return Ok(runs.first.clone());
     }
+    let mut run = open_parsed(&link, Part::LinkedSlide, &prefix)?.0.into_first_run();
+    if link.options.playground {
+        catalog::playground::given::remove_spares(&mut run);
+    }
+    Ok(run)
+}
+
+fn open_run(name: &OsStr, part: Part<'_>) -> Result<SavedRun, Failure> {
+    open_with_divergence(name, part).map(|(input, _)| input.into_first_run())
 }
 
 /// What to do if only the code keeps a run from fitting into a link.
@@ -163,6 +179,13 @@ pub(crate) enum Content {
 }
 
 impl Input {
+    fn into_first_run(self) -> SavedRun {
+        match self {
+            Self::Runs(runs) => runs.0,
+            Self::Deck(_) => unreachable!("only the whole of a deck is one"),
+        }
+    }
+
     /// The link, from `#` on.
     pub(crate) fn link(&self) -> Result<String, Failure> {
         let (link, kind) = match self {

@@ -27,6 +27,8 @@ pub enum WarningKind {
     CutOffClients,
     /// A condition does not apply to its node, or never holds with these settings.
     ImpossibleCondition,
+    /// No run leads to the given state.
+    ImpossibleState,
 }
 
 impl Warning {
@@ -42,6 +44,7 @@ impl Warning {
             WarningKind::UnknownNode | WarningKind::RefusedAction => true,
             WarningKind::UnusedSetting
             | WarningKind::ChangedValue
+            | WarningKind::ImpossibleState
             | WarningKind::CutOffClients
             | WarningKind::ImpossibleCondition => false,
         }

@@ -57,6 +57,7 @@ impl<'a> RunSetup<'a> {
                 }
                 WarningKind::UnusedSetting
                 | WarningKind::ChangedValue
+                | WarningKind::ImpossibleState
                 | WarningKind::CutOffClients
                 | WarningKind::ImpossibleCondition => {
                     format!("{location} {reason}")

@@ -40,7 +40,25 @@ pub fn copy(from: &SavedRun, to: &mut SavedRun) -> Result<(), String> {
     replace(to, &rows(from))?;
     let others = from.config.iter().filter(|setting| given.other_keys.contains(&&*setting.key));
     to.config.extend(others.cloned());
+    copy_rules(from, to);
     Ok(())
+}
+
+/// Gives a run with a given state the settings of another one that decide what can occur.
+pub fn copy_rules(from: &SavedRun, to: &mut SavedRun) {
+    let Some(given) = hooks(from).filter(|_| !rows(to).is_empty()) else { return };
+    for setting in from.config.iter().filter(|setting| given.rule_keys.contains(&&*setting.key)) {
+        settings::set(to, &setting.key, &setting.value);
+    }
+}
+
+/// Removes the spare servers that a playground adds by itself. They are no part of the user's state.
+pub fn remove_spares(run: &mut SavedRun) {
+    if let Some(membership) =
+        super::playground_of(run).ok().and_then(|playground| playground.membership)
+    {
+        run.config.retain(|setting| setting.key != membership.spares_key);
+    }
 }
 
 /// Adds empty rows or drops the last ones, if the run has a given state.

@@ -1,0 +1,69 @@
+//! `synod reach`: says whether a given state can occur.
+
+use std::ffi::OsString;
+use std::io::Write;
+
+use serde_json::json;
+use system_api::Verdict;
+
+use crate::base::Failure;
+use crate::input::source;
+use crate::output;
+
+/// Say whether given logs or acceptors can occur
+///
+/// Prints the verdict, and then the reason, or a history with the link to its scenario. The search
+/// knows the algorithms as their papers have them: Raft with fixed members and without no-ops, and
+/// Paxos with the quorum sizes of the run.
+///
+/// The exit status is 0 if the state can occur, 1 if it cannot, and 2 if that is unknown.
+#[derive(clap::Args)]
+pub(crate) struct Options {
+    /// A file or a link with the setting `logs` or `accepted`
+    run: OsString,
+    /// Print the verdict as JSON
+    #[arg(long)]
+    json: bool,
+}
+
+/// Prints the verdict, and returns the exit status.
+pub(crate) fn reach(options: &Options, out: &mut dyn Write) -> Result<u8, Failure> {
+    let saved = source::open_given_state(&options.run)?;
+    let system = catalog::require_system(&saved.system).map_err(Failure::Input)?.system;
+    let verdict = Verdict::of(system, &saved).map_err(|error| Failure::Input(error.to_string()))?;
+    let (Some(verdict), Some(given)) = (verdict, system.given_state()) else {
+        let message = "This run has no given state. Set `logs` for Raft, or `accepted` for Paxos";
+        return Err(Failure::Input(message.to_owned()));
+    };
+    let (name, status, scenario) = match &verdict {
+        Verdict::Possible { scenario, .. } => ("possible", 0, Some(scenario)),
+        Verdict::Impossible(_) => ("impossible", 1, None),
+        Verdict::Unknown(_) => ("unknown", 2, None),
+    };
+    let actions = scenario.iter().flat_map(|scenario| &scenario.script);
+    // The first stop shows the empty cluster.
+    let history: Vec<&str> = actions
+        .filter(|action| action.pause_point)
+        .skip(1)
+        .map(|action| &*action.caption)
+        .collect();
+    // Without a history, the link shows the state itself, unless that breaks a rule.
+    let linked = scenario.map_or(&saved, |scenario| scenario);
+    let link = source::link(linked).filter(|_| catalog::open(linked).is_ok());
+    if options.json {
+        let report = json!({ "verdict": name, "reason": verdict.detail(), "history": history, "link": link });
+        output::json(&report, out)?;
+        return Ok(status);
+    }
+    output::write_printable(out, |out| {
+        writeln!(out, "{}\n{}", verdict.headline(given), verdict.detail())?;
+        if !history.is_empty() {
+            writeln!(out, "\nHistory")?;
+        }
+        for (number, caption) in (1..).zip(&history) {
+            writeln!(out, "  {number}. {caption}")?;
+        }
+        link.iter().try_for_each(|link| writeln!(out, "\nLink  {link}"))
+    })?;
+    Ok(status)
+}
