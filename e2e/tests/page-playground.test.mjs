@@ -169,11 +169,38 @@ test("Figure 7 goes from the dialog to a link, and fits whole", async () => {
   assert.deepEqual(await page.$eval(".logs", overflow), [0, 0]);
   await openGiven(page);
   await page.waitForSelector(".given-preview");
-  assert.equal(await page.locator(".given-answers").count(), 0, "the answer is still hidden");
+  assert.equal(await page.locator(".given-answers, #given-verdict, #given-show-how").count(), 0, "the answers are still hidden");
   await page.keyboard.press("Escape");
   await page.setViewportSize({ width: 390, height: 844 });
   await eventually.equal(() => page.locator(".log-index").count(), 12);
   assert.equal(await page.locator(".log-index").first().textContent(), "1");
+  await page.done();
+});
+
+test("typed states get a verdict, and Show how plays to them", async () => {
+  const page = await open({ size: LOW });
+  await openGiven(page);
+  await page.waitForSelector("#given-text:focus");
+  await page.keyboard.type("1\n2\n3");
+  await page.waitForSelector("#given-verdict.is-impossible");
+  assert.ok(await page.isEnabled('button:text("Start anyway")'));
+  await page.keyboard.press("Backspace");
+  await page.keyboard.type("2 3");
+  await page.click("#given-show-how");
+  for (const caption of ["All logs are empty", "wins term 1", "wins term 2"]) {
+    await reads(page, caption);
+    await page.click("#do-continue");
+  }
+  await reads(page, "wins term 3");
+  const terms = (rows) => rows.map((row) => [...row.querySelectorAll(".cell:not(.is-none)")].map((cell) => cell.textContent).join(" "));
+  assert.deepEqual(await page.$$eval(".log-row:not(.log-head)", terms), ["1", "2", "2 3"]);
+
+  // Paxos's planner is in one part of the page, and its model in another.
+  await page.goto(`${synod.server.url}#play=paxos`);
+  await reads(page, "Paxos");
+  await openGiven(page);
+  await page.fill("#given-text", "1 x\n2 x\n3 y");
+  await page.waitForSelector('#given-reason:has-text("1.2")');
   await page.done();
 });
 

@@ -301,6 +301,6 @@ test("the given logs and the hidden answer that 20e97747 stored open whole", asy
   assert.equal(await api(page).digest(), givenLogs.digest);
   await page.click("#do-given");
   assert.equal(await page.inputValue("#given-text"), "s1: 1 1 2\ns2: 1\ns3: -");
-  assert.equal(await page.innerText("#given-hide"), "Show who can win");
+  assert.equal(await page.innerText("#given-hide"), "Show the answers");
   await page.done();
 });

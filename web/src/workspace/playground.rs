@@ -181,10 +181,13 @@ impl Workspace {
     /// Starts again from these rows of a given state, or from empty disks if there are none.
     pub(crate) fn start_from(&mut self, rows: &[String], fx: &mut Effects) {
         let rows: Vec<&str> = rows.iter().map(String::as_str).collect();
-        if self.start_again(
-            self.playgrounds.new_start(&self.pane().run, |run| given::replace(run, &rows)),
-            fx,
-        ) {
+        let open = &self.pane().run;
+        let start = self.playgrounds.new_start(open, |run| {
+            given::replace(run, &rows)?;
+            given::copy_rules(&open.saved, run);
+            Ok(())
+        });
+        if self.start_again(start, fx) {
             fx.push(Effect::CloseDialog);
         }
     }

@@ -4,7 +4,7 @@ mod draft;
 
 use catalog::playground::given;
 use run_format::SavedRun;
-use system_api::{Candidacy, Config, ForcedValue, GivenState, Prediction};
+use system_api::{Candidacy, Config, ForcedValue, GivenState, Prediction, Verdict};
 use yew::{
     AttrValue, Callback, Html, InputEvent, Properties, SubmitEvent, classes, function_component,
     html, use_memo, use_state,
@@ -49,7 +49,7 @@ fn Form(FormProps { run, notice, intent }: &FormProps) -> Html {
     let typed = use_state(|| StorageArea::Session.read(&draft_key).unwrap_or(current));
     let example = use_state(|| None::<String>);
     let text = example.as_ref().unwrap_or(&typed);
-    let draft = use_memo(text.clone(), |text| Draft::read(&run.system, text));
+    let draft = use_memo(text.clone(), |text| Draft::read(run, text));
     let is_hidden = use_state(|| StorageArea::Local.read_json(HIDES_ANSWER_KEY) == Some(true));
 
     let show_example = {
@@ -77,7 +77,11 @@ fn Form(FormProps { run, notice, intent }: &FormProps) -> Html {
         event.prevent_default();
         rows.clone()
     });
-    let answered = draft.preview().filter(|_| !*is_hidden).map(|preview| &preview.config);
+    let answered = draft.preview().filter(|_| !*is_hidden);
+    let verdict = answered.map(|preview| &preview.verdict);
+    let is_impossible = matches!(verdict, Some(Verdict::Impossible(_)));
+    // Nothing follows from a state that cannot occur.
+    let predicted = answered.filter(|_| !is_impossible).map(|preview| &preview.config);
     html! {
         <form {onsubmit}>
             { heading(hooks, if example.is_some() { &typed } else { "" }, &show_example) }
@@ -85,7 +89,7 @@ fn Form(FormProps { run, notice, intent }: &FormProps) -> Html {
                 { text_field(text, &draft, hooks, &set_text) }
                 // It is always there, because a new sibling would replace the field and its focus.
                 <div class="given-preview">
-                    { draft.preview().map(|preview| table(preview, answered)) }
+                    { draft.preview().map(|preview| table(preview, predicted)) }
                 </div>
             </div>
             <div id="given-result" class="given-result" role="status">
@@ -93,26 +97,64 @@ fn Form(FormProps { run, notice, intent }: &FormProps) -> Html {
                     { refusal(reason, confirmed.clone(), &set_text) }
                 } else if let Some(notice) = notice {
                     <p class="dialog-notice">{ notice.clone() }</p>
-                } else {
-                    { answered.and_then(summary) }
+                } else if let Some(verdict) = verdict {
+                    { result(verdict, predicted, hooks) }
                 }
             </div>
-            <p class="given-caveat">{ "A state that breaks no rule may still be unreachable." }</p>
+            <p class="given-caveat">{ hooks.scope }</p>
             <div class="button-row rename-end">
                 <button type="button" id="given-hide" class="button" onclick={toggle_answer}>
-                    { format!("{} {}", if *is_hidden { "Show" } else { "Hide" }, hooks.question) }
+                    { if *is_hidden { "Show the answers" } else { "Hide the answers" } }
                 </button>
                 if !given::rows(run).is_empty() {
                     <button type="button" class="button" onclick={start.reform(|_| Vec::new())}>
                         { "Start empty" }
                     </button>
                 }
-                <button type="submit" class="button primary" disabled={draft.preview().is_none()}>
-                    { "Start, paused" }
+                { verdict.and_then(|verdict| show_how(verdict, intent)) }
+                <button
+                    type="submit"
+                    class={classes!("button", (!is_impossible).then_some("primary"))}
+                    disabled={draft.preview().is_none()}
+                >
+                    { if is_impossible { "Start anyway" } else { "Start, paused" } }
                 </button>
             </div>
         </form>
     }
+}
+
+/// The verdict, and what follows from the state.
+fn result(verdict: &Verdict, predicted: Option<&Config>, hooks: &GivenState) -> Html {
+    let (class, sign) = match verdict {
+        Verdict::Possible { .. } => ("is-possible", "✓"),
+        Verdict::Impossible(_) => ("is-impossible", "✕"),
+        Verdict::Unknown(_) => ("is-unknown", "?"),
+    };
+    html! {
+        <div>
+            <p id="given-verdict" class={classes!("given-verdict", class)}>
+                <span aria-hidden="true">{ sign }</span>
+                <span>{ verdict.headline(hooks) }</span>
+            </p>
+            <p class="given-detail">
+                <span id="given-reason">{ verdict.detail().to_owned() }</span>
+                if let Some(summary) = predicted.and_then(summary) {
+                    <span>{ " " }</span>
+                    <span id="given-prediction">{ summary }</span>
+                }
+            </p>
+        </div>
+    }
+}
+
+fn show_how(verdict: &Verdict, intent: &Callback<Intent>) -> Option<Html> {
+    let Verdict::Possible { scenario, .. } = verdict else { return None };
+    let scenario = scenario.clone();
+    let onclick = intent.reform(move |_| Intent::Tool(ToolIntent::ShowHow(scenario.clone())));
+    Some(html! {
+        <button type="button" id="given-show-how" class="button" {onclick}>{ "Show how" }</button>
+    })
 }
 
 fn refusal(reason: &str, confirmed: Option<String>, set_text: &Callback<String>) -> Html {
@@ -183,7 +225,7 @@ fn text_field(text: &str, draft: &Draft, hooks: &GivenState, set_text: &Callback
 }
 
 /// The system's own table, and what follows from it unless that is hidden.
-fn table(preview: &Preview, answered: Option<&Config>) -> Html {
+fn table(preview: &Preview, predicted: Option<&Config>) -> Html {
     html! {
         <>
             <Logs
@@ -194,7 +236,7 @@ fn table(preview: &Preview, answered: Option<&Config>) -> Html {
                 first={Some(1)}
                 intent={Callback::noop()}
             />
-            { answered.and_then(answers) }
+            { predicted.and_then(answers) }
         </>
     }
 }

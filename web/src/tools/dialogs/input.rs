@@ -1,5 +1,6 @@
 //! Handles the inputs that open a dialog or come from one.
 
+use catalog::decks::Runs;
 use render::svg::Theme;
 use run_format::deck::Deck;
 use yew::{Callback, Html};
@@ -233,6 +234,10 @@ impl Dialogs {
                 Err(error) => fx.notify(error),
             },
             ToolIntent::StartFrom(rows) => workspace.start_from(&rows, fx),
+            ToolIntent::ShowHow(scenario) => {
+                let view = system_api::ThumbnailView::Cluster;
+                workspace.start_scenario(Runs { first: *scenario, second: None, view }, fx);
+            }
             ToolIntent::Scenario(index) => self.open_scenario(index, workspace, fx),
             ToolIntent::ModelCheck(request) => self.model_check.start(*request, fx),
             ToolIntent::Experiment(request) => self.experiment.start(*request, fx),

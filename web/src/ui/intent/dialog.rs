@@ -83,6 +83,8 @@ pub(crate) enum ToolIntent {
     Rename(Vec<(String, String)>),
     /// Starts the playground again from these rows of a given state, or without one.
     StartFrom(Vec<String>),
+    /// Opens the scenario that leads to a given state.
+    ShowHow(Box<run_format::SavedRun>),
     /// Opens a scenario by its index in the gallery.
     Scenario(usize),
     ModelCheck(Box<ModelCheckRequest>),

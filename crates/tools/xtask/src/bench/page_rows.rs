@@ -76,6 +76,7 @@ pub(super) const ROWS: &[Row] = &[
         200.0,
         "MB",
     ),
+    time("the verdict on Figure 7, with its replay", &["verdict.mjs"], "verdict_ms"),
     time("your node: from an edit to its run", USER_NODE, "edit_ms"),
     time("your node: 100 seeds of the election exercise", USER_NODE, "seeds_ms"),
     time("your node: the checks of the longest step", USER_NODE, "step_ms"),

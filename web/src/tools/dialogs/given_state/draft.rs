@@ -1,10 +1,11 @@
 //! Turns the text in the dialog into a preview, a question or an error.
 
+use catalog::playground::given;
 use run_format::check::TEXT_MAX;
 use run_format::given::{Remark, stored_value};
-use run_format::{SavedRun, Setting};
+use run_format::{BUG_KEY, SavedRun, Setting};
 use scene::Window;
-use system_api::{Config, GivenState, SettingError};
+use system_api::{Config, GivenState, SettingError, Verdict};
 use view_model::Frame;
 
 use crate::base::ByAddress;
@@ -27,11 +28,13 @@ pub(super) struct Preview {
     pub(super) rows: Vec<String>,
     pub(super) config: Config,
     pub(super) frame: ByAddress<Frame>,
+    pub(super) verdict: Verdict,
 }
 
 impl Draft {
-    pub(super) fn read(system: &str, text: &str) -> Self {
-        let notation = hooks(system).notation();
+    /// The state gets the rules of the run that is open.
+    pub(super) fn read(open: &SavedRun, text: &str) -> Self {
+        let notation = hooks(open).notation();
         let reading = match notation.read(text) {
             Ok(reading) => reading,
             Err(error) => return Self::refused(&error, None),
@@ -42,7 +45,7 @@ impl Draft {
         if reading.rows.is_empty() {
             return Self::Empty;
         }
-        match Preview::of(system, &reading.texts()) {
+        match Preview::of(open, &reading.texts()) {
             Ok(preview) => Self::Valid(Box::new(preview)),
             Err(SettingError { row: Some(row), reason, .. }) => {
                 Self::refused(&Remark { line: reading.rows[row].line, message: reason }, None)
@@ -65,48 +68,75 @@ impl Draft {
 }
 
 impl Preview {
-    fn of(name: &str, rows: &[&str]) -> Result<Self, SettingError> {
+    fn of(open: &SavedRun, rows: &[&str]) -> Result<Self, SettingError> {
         let value = stored_value(rows);
         let length = value.chars().count();
         if length > TEXT_MAX {
             let reason = format!("This state takes {length} characters; shorten it to {TEXT_MAX}");
             return Err(SettingError::general(reason));
         }
-        let system = catalog::find(name).expect("its playground is open").system;
-        let key = hooks(name).key;
+        let system = catalog::find(&open.system).expect("its playground is open").system;
+        let key = hooks(open).key;
         // The playground's settings give the servers their names. They have no spares yet.
         let settings = system.playground().into_iter().flat_map(|playground| playground.settings);
-        let mut run = SavedRun::new(name);
+        let mut run = SavedRun::new(&open.system);
         for (key, value) in settings.copied().chain([(key, value.as_str())]) {
             run.config.push(Setting { key: key.to_owned(), value: value.to_owned() });
         }
+        given::copy_rules(open, &mut run);
         let config = Config::read(system, &run)?;
         let mut simulation = catalog::open(&run).map_err(SettingError::general)?;
         catalog::decks::seek_time(&mut simulation, 0);
         let rows = rows.iter().map(ToString::to_string).collect();
-        Ok(Self { rows, config, frame: ByAddress::new(simulation.frame(Window::default())) })
+        let frame = ByAddress::new(simulation.frame(Window::default()));
+        run.config.extend(open.config.iter().filter(|setting| setting.key == BUG_KEY).cloned());
+        let verdict = Verdict::of(system, &run)?.expect("there are rows");
+        Ok(Self { rows, config, frame, verdict })
     }
 }
 
-fn hooks(system: &str) -> &'static GivenState {
-    let system = catalog::find(system).expect("its playground is open").system;
-    system.given_state().expect("only such a system has this dialog")
+fn hooks(open: &SavedRun) -> &'static GivenState {
+    given::hooks(open).expect("only such a system has this dialog")
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
+    fn read(system: &str, text: &str) -> Draft {
+        Draft::read(&SavedRun::new(system), text)
+    }
+
+    #[test]
+    fn verdict_follows_the_rules_of_the_open_run() {
+        let verdict = |system, settings: &[(&str, &str)], text| {
+            let mut open = catalog::playground::start(system).unwrap();
+            for (key, value) in settings {
+                catalog::change_setting(&mut open, key, value).unwrap();
+            }
+            Draft::read(&open, text).preview().unwrap().verdict.clone()
+        };
+        // The playground's spare servers are no part of the question.
+        assert!(matches!(verdict("raft", &[], "1\n2\n3"), Verdict::Impossible(_)));
+        assert!(matches!(
+            verdict("raft", &[(BUG_KEY, "half-quorum")], "1\n2\n3"),
+            Verdict::Unknown(_)
+        ));
+        assert!(matches!(verdict("paxos", &[], "1 x\n2 y\n3 z"), Verdict::Impossible(_)));
+        let flexible = [("phase1-quorum", "1"), ("phase2-quorum", "3")];
+        assert!(matches!(verdict("paxos", &flexible, "1 x\n2 y\n3 z"), Verdict::Possible { .. }));
+    }
+
     #[test]
     fn labels_decide_who_can_win() {
-        let draft = Draft::read("raft", "S3: 1 1 3\nS1: 1\nS2: 1 1 2");
+        let draft = read("raft", "S3: 1 1 3\nS1: 1\nS2: 1 1 2");
         let summary = super::super::summary(&draft.preview().unwrap().config);
         assert_eq!(summary.unwrap(), "s2 and s3 can win the next election.");
     }
 
     #[test]
     fn only_a_question_can_be_confirmed() {
-        let confirmed = |system, text| match Draft::read(system, text) {
+        let confirmed = |system, text| match read(system, text) {
             Draft::Refused { confirmed, .. } => confirmed,
             Draft::Empty | Draft::Valid(_) => panic!("{text}"),
         };
@@ -126,9 +156,7 @@ mod tests {
             (&"1\n".repeat(10), Some(9), "at most 9"),
             (&"1 ".repeat(200), None, "shorten it to 200"),
         ] {
-            let Draft::Refused { line, reason, .. } = Draft::read("raft", text) else {
-                panic!("{text}")
-            };
+            let Draft::Refused { line, reason, .. } = read("raft", text) else { panic!("{text}") };
             assert!(line == expected_line && reason.contains(cause), "{line:?} {reason}");
         }
     }
