@@ -204,7 +204,7 @@ impl Simulation {
 
     /// Where a free run stands at the playhead.
     pub fn status(&self) -> view_model::RunStatus {
-        crate::views::status::status(&self.timeline, self.spares(), self.last_open_request())
+        crate::timeline::status::status(&self.timeline, self.spares(), self.last_open_request())
     }
 
     pub(crate) fn last_open_request(&self) -> Option<&Request> {

@@ -18,6 +18,7 @@ mod history;
 mod overview;
 pub(crate) mod playhead;
 mod seek;
+pub(crate) mod status;
 mod target;
 mod undo_groups;
 

@@ -18,7 +18,6 @@ pub(crate) mod pseudocode;
 mod replies;
 mod setup;
 mod spares;
-pub(crate) mod status;
 pub(crate) mod step_records;
 pub(crate) mod tables;
 mod traffic;
