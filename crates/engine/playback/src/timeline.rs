@@ -148,7 +148,14 @@ impl Timeline {
         self.history.lanes.lanes(&counts.lanes, run.world().config(), self.playhead.moment())
     }
 
-    /// The same up to the tip.
+    /// The same with only their latest intervals, which is quick enough for every frame.
+    pub(crate) fn recent_lanes(&self) -> Lanes {
+        let Playhead { run, counts, .. } = &self.playhead;
+        let here = self.playhead.moment();
+        self.history.lanes.recent(here.step).lanes(&counts.lanes, run.world().config(), here)
+    }
+
+    /// The lanes up to the tip.
     pub fn lanes_to_tip(&self) -> Lanes {
         let (at, counts) = self.history.last_sample(&self.playhead);
         let tip = Moment { step: self.history.steps.len(), at };

@@ -7,8 +7,8 @@ use protocol::{Micros, NodeId, NodeSet};
 use scene::{ActorSet, Gauge, Panel, Tone, Window};
 use sim::{Event, Sentence, World};
 use view_model::{
-    ConsoleOutput, Fact, FactGroup, KeyNote, MarkKind, MenuGroup, MessageView, Milestone,
-    Narration, NodeView, NoteText, SourceLine,
+    ConsoleOutput, Fact, FactGroup, KeyNote, MarkKind, MenuGroup, MessageView, Milestone, NodeView,
+    NoteText, SourceLine,
 };
 
 use super::script;
@@ -131,10 +131,6 @@ pub trait Presentation {
         _: &[Event<Node>],
     ) -> Vec<ConsoleOutput> {
         Vec::new()
-    }
-    /// A summary of the current state, such as `s1 leads term 4.`, shown with the latest event.
-    fn narrate(&self, _: &World<Cluster>) -> Narration {
-        Narration::default()
     }
     /// The replies that a node needs to progress. None if it is down or waits for nothing.
     fn wait(&self, _: &World<Cluster>, _: NodeId) -> Option<Wait> {

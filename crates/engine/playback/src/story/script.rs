@@ -21,6 +21,7 @@ const LAST_ACTION_US: u64 = 10_000_000;
 /// The script of a run, at the playhead.
 #[derive(Clone, Copy)]
 pub struct ScriptProgress<'a> {
+    timeline: &'a Timeline,
     saved: &'a SavedRun,
     parsed: &'a Script<Cluster>,
     run: &'a Run<Cluster>,
@@ -33,6 +34,7 @@ impl<'a> ScriptProgress<'a> {
     pub(crate) fn of(timeline: &'a Timeline) -> Self {
         let playhead = timeline.playhead();
         Self {
+            timeline,
             saved: timeline.saved(),
             parsed: timeline.script(),
             run: &playhead.run,

@@ -1,4 +1,4 @@
-//! Chooses the status of a free run: what is wrong or awaited, who leads, and what the data is.
+//! Chooses the status of a run: what is wrong or awaited, who leads, and what the data is.
 //!
 //! Invariant: apart from a violation, it reads only the present.
 
@@ -34,8 +34,7 @@ pub(crate) fn status(timeline: &Timeline, spares: NodeSet, request: Option<&Requ
     let run = &timeline.playhead().run;
     let world = run.world();
     let config = world.config();
-    let servers = config.roster.servers().collect::<NodeSet>().without(spares);
-    let present = Present { timeline, world, lanes: timeline.lanes(), servers };
+    let present = Present::new(timeline, timeline.lanes(), spares);
     // With traffic, the data changes faster than anybody can read.
     let has_traffic = config
         .system
@@ -91,7 +90,23 @@ pub(crate) fn status(timeline: &Timeline, spares: NodeSet, request: Option<&Requ
     RunStatus(parts)
 }
 
-impl Present<'_> {
+/// One sentence of the status, to stand beside an event: who leads, or else what the clients have.
+/// It has no diagnosis and no violation, which could give away the answer to a question.
+pub(crate) fn brief(timeline: &Timeline, spares: NodeSet) -> Sentence {
+    let present = Present::new(timeline, timeline.recent_lanes(), spares);
+    let has_election = present.world.config().election().is_some();
+    let service = if has_election { None } else { present.service() };
+    let part = service.or_else(|| present.servers(false));
+    part.map_or_else(|| ALL_UP.into(), |(_, clause)| clause).finished()
+}
+
+impl<'a> Present<'a> {
+    fn new(timeline: &'a Timeline, lanes: Lanes, spares: NodeSet) -> Self {
+        let world = timeline.playhead().world();
+        let servers = world.config().roster.servers().collect::<NodeSet>().without(spares);
+        Self { timeline, world, lanes, servers }
+    }
+
     fn is_down(&self, node: NodeId) -> bool {
         self.world.host(node).is_some_and(|host| !host.is_up() && host.boots > 0)
     }

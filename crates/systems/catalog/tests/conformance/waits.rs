@@ -189,16 +189,16 @@ fn joining_server_does_not_define_quorum() {
     assert!(sim.leader().is_none());
     assert_eq!(sim.0.inspector().diagnosis(), None);
     let state = sim.frame().narration.rule;
-    assert!(state.ends_with("the servers are waiting for an election timeout."), "{state}");
+    assert!(state.ends_with("There is no working leader, and s2 is down."), "{state}");
 }
 
 #[test]
-fn multipaxos_state_counts_new_members() {
+fn multipaxos_diagnosis_counts_new_members() {
     let mut sim = Sim::played(&scenario("new-members"));
     sim.intervene("crash s4");
     sim.intervene("crash s3");
-    let state = sim.frame().narration.rule;
-    assert_eq!(state, "There is no quorum: 1 of 3 members up, 2 needed.");
+    let diagnosis = sim.0.inspector().diagnosis().unwrap();
+    assert!(diagnosis.starts_with("No quorum: 1 of 3 "), "{diagnosis}");
 }
 
 #[test]

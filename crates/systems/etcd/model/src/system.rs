@@ -16,8 +16,7 @@ use system_api::{
 use verify::linearizability::HistoryEvent;
 use verify::{Monitor, NamedSystem};
 use view_model::{
-    Fact, FactGroup, LaneTerms, MarkKind, MenuGroup, MessageView, Milestone, Narration, NodeView,
-    RequestEvent,
+    Fact, FactGroup, LaneTerms, MarkKind, MenuGroup, MessageView, Milestone, NodeView, RequestEvent,
 };
 
 use crate::nodes::{self, Nodes};
@@ -406,10 +405,6 @@ impl Presentation for Etcd {
         _: &Observed,
     ) -> Option<(view_model::Copies, sim::Sentence)> {
         crate::copies::copies(world)
-    }
-
-    fn narrate(&self, world: &World<Cluster>) -> Narration {
-        raft_view::narrate::<Self>(world)
     }
 
     fn epoch(&self, world: &World<Cluster>) -> Option<Epoch> {

@@ -13,7 +13,6 @@ mod invariants;
 mod maelstrom;
 mod messages;
 mod milestones;
-mod narration;
 mod node_view;
 mod nodes;
 mod notes;

@@ -11,14 +11,14 @@ use system_api::{
     AnyState, Cluster, Config, Events, Message, NoteData, Observed, Presentation, diagnose_election,
 };
 use view_model::{
-    ConsoleOutput, Fact, FactGroup, KeyNote, MarkKind, MenuGroup, MessageView, Milestone,
-    Narration, NodeView, SourceLine,
+    ConsoleOutput, Fact, FactGroup, KeyNote, MarkKind, MenuGroup, MessageView, Milestone, NodeView,
+    SourceLine,
 };
 
 use crate::nodes::server_notes;
 use crate::observations::{Observations, Subject};
 use crate::system::UserNode;
-use crate::{clients, facts, maelstrom, messages, milestones, narration, node_view, notes, panels};
+use crate::{clients, facts, maelstrom, messages, milestones, node_view, notes, panels};
 
 impl Presentation for UserNode {
     fn message_view(&self, message: &Message) -> MessageView {
@@ -146,10 +146,6 @@ impl Presentation for UserNode {
             output: facts::console_line(line),
         };
         of_servers.chain(of_problem).map(output).collect()
-    }
-
-    fn narrate(&self, world: &World<Cluster>) -> Narration {
-        narration::summary(world)
     }
 
     /// Without a leader, nothing says that the code needs a quorum.

@@ -4,13 +4,11 @@ use kv_store::{Answer, Client, Outcome, Phase, ReadMode};
 use multipaxos::{Acceptor, Config, Node, Note, Role, Server, Slot};
 use protocol::{NodeId, NodeSet};
 use scene::{Gauge, StateLine, Tally, Tone, VoteMark};
-use sim::{Reference, World, sentence};
+use sim::World;
 use system_api::{Cluster, Evidence, Value, lease_gauge};
-use view_model::{Narration, NodeView};
+use view_model::NodeView;
 
-use crate::fuzz::quorums;
 use crate::notes::tone;
-use crate::panels::highest_proposer;
 use crate::system::{core_config, disk, server};
 use crate::tag::reply;
 
@@ -164,38 +162,4 @@ fn client_view(world: &World<Cluster>, client: &Client) -> NodeView {
         (Phase::Idle, None) => ("idle".to_owned(), Tone::Plain),
     };
     NodeView { caption: caption.into(), tone: Some(tone), ..NodeView::plain("Client") }
-}
-
-/// The narration when only the current state is known.
-pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
-    let (headline, section) = match highest_proposer(world).map(|(node, it)| (node, it.role())) {
-        Some((node, Role::Leading(leading))) => {
-            let ballot = Reference::epoch(leading.promises.ballot());
-            (sentence!(world, "{} is the leader in ballot {}.", node, ballot), "3")
-        }
-        Some((node, Role::Preparing(promises))) => {
-            let ballot = Reference::epoch(promises.ballot());
-            (sentence!(world, "{} is collecting promises for ballot {}.", node, ballot), "2.2")
-        }
-        None if world.hosts().all(|(_, host)| host.boots == 0) => {
-            ("The servers are about to start.".into(), "3")
-        }
-        Some((_, Role::Following { .. })) | None => match missing_quorum(world) {
-            Some(headline) => (headline.into(), "2.2"),
-            None => (
-                "There is no leader, so the first server to time out will start a ballot.".into(),
-                "2.4",
-            ),
-        },
-    };
-    Narration::new(headline, format!("Paxos Made Simple §{section}"))
-}
-
-/// Describes the shortfall if too few of the current members are up to form a quorum.
-fn missing_quorum(world: &World<Cluster>) -> Option<String> {
-    quorums(world).into_iter().find_map(|(members, need)| {
-        let all = members.count();
-        let up = members.iter().filter(|node| server(world, *node).is_some()).count() as u64;
-        (up < need).then(|| format!("There is no quorum: {up} of {all} members up, {need} needed."))
-    })
 }

@@ -16,7 +16,7 @@ use system_api::{
 };
 use verify::linearizability::HistoryEvent;
 use verify::{Monitor, NamedSystem};
-use view_model::{FactGroup, MarkKind, MessageView, Milestone, Narration, NodeView, RequestEvent};
+use view_model::{FactGroup, MarkKind, MessageView, Milestone, NodeView, RequestEvent};
 
 use crate::{
     ballots, bugs, commands, facts, fuzz, invariants, messages, milestones, node_view, notes,
@@ -346,9 +346,5 @@ impl Presentation for MultiPaxos {
         _: &Observed,
     ) -> Option<(view_model::Copies, sim::Sentence)> {
         crate::copies::copies(world)
-    }
-
-    fn narrate(&self, world: &World<Cluster>) -> Narration {
-        node_view::narrate(world)
     }
 }

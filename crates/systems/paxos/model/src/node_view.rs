@@ -11,7 +11,7 @@ use protocol::{NodeId, NodeSet};
 use scene::{StateLine, Tally, Tone};
 use sim::World;
 use system_api::{Cluster, Evidence};
-use view_model::{Narration, NodeView};
+use view_model::NodeView;
 
 use crate::system::{core_config, disk};
 
@@ -156,24 +156,4 @@ pub(crate) fn evidence(config: &Config, note: &Note) -> Option<Evidence> {
     } else {
         None
     }
-}
-
-/// The narration when only the current state is known.
-pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
-    let config = core_config(world.config());
-    let (all, need) = (config.acceptors.count(), config.quorums.both(config.acceptors));
-    let server = |node| world.process(node).map(system_api::Value::get).and_then(Node::server);
-    let up = config.acceptors.iter().filter(|node| server(*node).is_some()).count() as u64;
-    let learned = config.servers().iter().find_map(|node| server(node)?.learner()?.chosen());
-    let (headline, section) = match learned {
-        Some(value) => (format!("The value {value} is chosen."), "2.1"),
-        None if world.hosts().all(|(_, host)| host.boots == 0) => {
-            ("The acceptors are about to choose a single value.".to_owned(), "2.1")
-        }
-        None if up < need => {
-            (format!("There is no quorum: {up} of {all} acceptors up, {need} needed."), "2.2")
-        }
-        None => ("No server has learned a chosen value yet.".to_owned(), "2.3"),
-    };
-    Narration::new(headline, format!("Paxos Made Simple §{section}"))
 }

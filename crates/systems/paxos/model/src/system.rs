@@ -14,7 +14,7 @@ use system_api::{
     SystemRef, Texts, TimerSpec, fields_to_data,
 };
 use verify::{Monitor, NamedSystem};
-use view_model::{FactGroup, MarkKind, MessageView, Milestone, Narration, NodeView, RequestEvent};
+use view_model::{FactGroup, MarkKind, MessageView, Milestone, NodeView, RequestEvent};
 
 use crate::invariants::History;
 use crate::{
@@ -328,9 +328,5 @@ impl Presentation for Paxos {
         observed: &Observed,
     ) -> Option<(view_model::Copies, sim::Sentence)> {
         Some(crate::copies::copies(world, observed))
-    }
-
-    fn narrate(&self, world: &World<Cluster>) -> Narration {
-        node_view::narrate(world)
     }
 }

@@ -5,14 +5,14 @@ use protocol::NodeId;
 use scene::{StateLine, Tally, Tone, clip};
 use sim::World;
 use system_api::{Cluster, Config, Value};
-use view_model::{Narration, NodeView};
+use view_model::NodeView;
 
 use crate::behaviours;
 use crate::deviations::{Equivocation, format_nodes};
 use crate::labels::{digest_tone, letter, request_label, tone};
 use crate::panels::{current_number, last_executed, phase, phase_name, request_at};
 use crate::service::{Operation, Store, result_text};
-use crate::system::{Node, Replica, byzantine, core_config, replicas};
+use crate::system::{Node, Replica, core_config};
 
 /// See [`StateLine::text`].
 const LINE_MAX: usize = 20;
@@ -173,42 +173,4 @@ fn client_view(config: &Config, client: &Client<Store>) -> NodeView {
         (None, None) => (vec![StateLine::implied("idle")], None, Tone::Plain),
     };
     NodeView { state, tally, tone: Some(tone), ..NodeView::plain("Client") }
-}
-
-/// A warning if more replicas are Byzantine than PBFT tolerates.
-fn too_many_faults(world: &World<Cluster>) -> Option<sim::Sentence> {
-    let replicas = core_config(world.config()).replicas;
-    let f = (usize::from(replicas) - 1) / 3;
-    (f < byzantine(world).count()).then(|| {
-        let names = world.config().roster.list(byzantine(world));
-        sim::sentence!(
-            world,
-            "Too many replicas are Byzantine: {}, but {replicas} replicas tolerate {f}.",
-            names
-        )
-    })
-}
-
-/// The narration when only the current state is known.
-pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
-    let config = core_config(world.config());
-    let (total, quorum) = (config.replicas, config.quorum());
-    let running = replicas(world).count() as u64;
-    let executed = replicas(world).map(|(_, replica)| replica.state().executed.0).max();
-    let (headline, section) = if let Some(warning) = too_many_faults(world) {
-        (warning, "3")
-    } else if world.hosts().all(|(_, host)| host.boots == 0) {
-        (format!("{total} replicas will agree on the order of client requests.").into(), "4")
-    } else if running < quorum {
-        let text =
-            format!("No quorum: {running} of {total} replicas are up, and {quorum} are needed.");
-        (text.into(), "4")
-    } else {
-        let sentence = match executed {
-            None | Some(0) => "No request has been executed yet.".to_owned(),
-            Some(last) => format!("The highest executed sequence number is {last}."),
-        };
-        (sentence.into(), "4.2")
-    };
-    Narration::new(headline, format!("Castro and Liskov §{section}"))
 }

@@ -16,9 +16,7 @@ use system_api::{
 };
 use verify::linearizability::HistoryEvent;
 use verify::{Monitor, NamedSystem};
-use view_model::{
-    FactGroup, LaneTerms, MarkKind, MessageView, Milestone, Narration, NodeView, RequestEvent,
-};
+use view_model::{FactGroup, LaneTerms, MarkKind, MessageView, Milestone, NodeView, RequestEvent};
 
 use crate::acceptances::RecentAcceptances;
 use crate::service::Store;
@@ -361,9 +359,5 @@ impl Presentation for Pbft {
         _: &Observed,
     ) -> Option<(view_model::Copies, sim::Sentence)> {
         crate::copies::copies(world)
-    }
-
-    fn narrate(&self, world: &World<Cluster>) -> Narration {
-        node_view::narrate(world)
     }
 }

@@ -6,9 +6,7 @@ use raft_view::HasRaft;
 use scene::{Panel, Window};
 use sim::World;
 use system_api::{Cluster, Config, Data, Epoch, Evidence, NoteData, Observed, Presentation};
-use view_model::{
-    Fact, FactGroup, MarkKind, MenuGroup, MessageView, Milestone, Narration, NodeView,
-};
+use view_model::{Fact, FactGroup, MarkKind, MenuGroup, MessageView, Milestone, NodeView};
 
 use crate::invariants::RaftObservations;
 use crate::system::{RaftKv, process};
@@ -138,10 +136,6 @@ impl Presentation for RaftKv {
         _: &Observed,
     ) -> Option<(view_model::Copies, sim::Sentence)> {
         crate::copies::copies(world)
-    }
-
-    fn narrate(&self, world: &World<Cluster>) -> Narration {
-        raft_view::narrate::<Self>(world)
     }
 
     fn epoch(&self, world: &World<Cluster>) -> Option<Epoch> {

@@ -182,7 +182,7 @@ fn wiped_rejoin_reports_broken_assumption() {
     ];
     let sim = run_script(&script, 2_400_000);
     let frame = sim.frame(Window::default());
-    assert!(frame.narration.rule.contains("commit index 5"), "{:?}", frame.narration);
+    assert_eq!(frame.scene.log_rows().next().unwrap().commit, 5);
     let violation = frame.violation.expect("an invariant is violated");
     assert!(violation.broken_assumption.expect("there is a reason").contains("s2 rejoined"));
 }

@@ -60,25 +60,6 @@ fn quorum_rule<T: HasRaft>(world: &World<Cluster>) -> QuorumRule {
     }
 }
 
-/// Describes the shortfall if too few servers are up to form a quorum.
-pub(crate) fn missing_quorum<T: HasRaft>(world: &World<Cluster>) -> Option<String> {
-    let up: NodeSet = servers::<T>(world).map(|(node, _)| node).collect();
-    let members = current_configuration::<T>(world);
-    let rule = quorum_rule::<T>(world);
-    let (voters, need) =
-        members.majorities(rule).find(|(part, need)| part.intersection(up).count() < *need)?;
-    let prefix = match (members.is_joint(), voters == members.outgoing()) {
-        (false, _) => "",
-        (true, true) => "old ",
-        (true, false) => "new ",
-    };
-    let (up, all) = (voters.intersection(up).count(), voters.count());
-    let is_majority = need == protocol::majority(all);
-    let quorum = if is_majority { "a majority" } else { "the faulty quorum" };
-    let is = if up == 1 { "is" } else { "are" };
-    Some(format!("No quorum: {up} of {all} {prefix}servers {is} up, and {quorum} is {need}."))
-}
-
 /// The entry whose replicas a leader counts: the first uncommitted one of its own term, because
 /// that commits the earlier ones too (Raft §5.4.2). Without one, the first uncommitted entry.
 pub(crate) fn pending_index<T: HasRaft>(raft: &Raft<T::Op>) -> Option<u64> {

@@ -7,9 +7,9 @@ use redis::{
     Timer, Upstream,
 };
 use scene::{Gauge, Shape, Tally, Tone, VoteMark};
-use sim::{World, sentence};
+use sim::World;
 use system_api::Cluster;
-use view_model::{Narration, NodeView};
+use view_model::NodeView;
 
 use crate::lock_history::LockHistory;
 use crate::nodes::Nodes;
@@ -218,15 +218,4 @@ fn storage_view(world: &World<Cluster>, locks: &LockHistory, fencing: Fencing) -
         caption: caption.into(),
         ..NodeView::plain("Storage")
     }
-}
-
-/// The narration when only the current state is known.
-pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
-    let names = world.config().roster.list(world.holders());
-    let headline = match world.holders().count() {
-        0 => "No client is working under the lock.".into(),
-        1 => sentence!(world, "{} acts as the lock holder.", names),
-        _ => sentence!(world, "{} each act as the lock holder.", names),
-    };
-    Narration::new(headline, "Distributed Locks with Redis")
 }

@@ -12,9 +12,7 @@ use system_api::{
     Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
 };
 use verify::{Monitor, NamedSystem};
-use view_model::{
-    FactGroup, LaneTerms, MarkKind, MessageView, Milestone, Narration, NodeView, RequestEvent,
-};
+use view_model::{FactGroup, LaneTerms, MarkKind, MessageView, Milestone, NodeView, RequestEvent};
 
 use crate::lock_history::LockHistory;
 use crate::nodes::{self, Nodes};
@@ -342,10 +340,6 @@ impl Presentation for Redis {
         _: &Observed,
     ) -> Option<(view_model::Copies, sim::Sentence)> {
         crate::copies::copies(world)
-    }
-
-    fn narrate(&self, world: &World<Cluster>) -> Narration {
-        node_view::narrate(world)
     }
 
     fn default_target(&self, world: &World<Cluster>) -> NodeId {

@@ -7,9 +7,9 @@ use registry::{
     Server, Timer,
 };
 use scene::{DirectoryEntry, Gauge, Shape, StateLine, Tone, Usage, clip};
-use sim::{World, sentence};
+use sim::World;
 use system_api::Cluster;
-use view_model::{Narration, NodeView};
+use view_model::NodeView;
 
 use crate::ground_truth;
 use crate::messages::health;
@@ -187,26 +187,4 @@ fn caller_view(world: &World<Cluster>, id: NodeId, caller: &Caller) -> NodeView 
         count => format!("ejected {count}"),
     };
     NodeView { state, used_links: used_links.collect(), ..NodeView::plain(&role) }
-}
-
-/// Describes the current state without any history: the first stale entry of any caller.
-pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
-    let callers =
-        || world.registry().caller_ids().iter().filter_map(|id| Some((id, world.caller(id)?)));
-    let stale = callers().find_map(|(id, caller)| {
-        let fault = |target| Some((target, ground_truth::request_fault(world, id, target)?));
-        let (target, reason) = active_targets(caller).iter().find_map(fault)?;
-        Some(sentence!(
-            world,
-            "{} is {reason}, but {} still has it in its cached list.",
-            target,
-            id
-        ))
-    });
-    let empty = || {
-        let (id, _) = callers().find(|(_, caller)| caller.targets().is_empty())?;
-        Some(sentence!(world, "{} knows no instance of its service.", id))
-    };
-    let headline = stale.or_else(empty).unwrap_or_else(|| "No caller uses a stale entry.".into());
-    Narration { headline, ..Narration::default() }
 }

@@ -18,8 +18,8 @@ use system_api::{
 };
 use verify::{Monitor, NamedSystem};
 use view_model::{
-    ConsoleOutput, Counter, FactGroup, LaneTerms, MarkKind, MessageView, Milestone, Narration,
-    NodeView, RequestEvent,
+    ConsoleOutput, Counter, FactGroup, LaneTerms, MarkKind, MessageView, Milestone, NodeView,
+    RequestEvent,
 };
 
 use crate::ground_truth::request_fault;
@@ -417,10 +417,6 @@ impl Presentation for Registry {
         _: &Observed,
     ) -> Option<(view_model::Copies, sim::Sentence)> {
         crate::copies::copies(world)
-    }
-
-    fn narrate(&self, world: &World<Cluster>) -> Narration {
-        node_view::narrate(world)
     }
 
     /// Selects the last non-spare instance.

@@ -3,7 +3,7 @@
 
 use protocol::{Micros, NodeId, NodeSet, Process};
 use scene::{Panel, Window};
-use sim::{Choice, Event, Host, Link, Reference, Sentence, Step, World, sentence};
+use sim::{Choice, Event, Host, Link, Step, World};
 use system_api::{
     AnyState, Cluster, CommandLine, Config, Data, Description, Epoch, Fields, Fuzzing, KeyNotes,
     LeaderElection, ModelChecking, Node, NoteData, Observed, Predicate, Presentation, Protocol,
@@ -12,10 +12,8 @@ use system_api::{
 };
 use verify::{Monitor, NamedSystem};
 use view_model::{
-    FactGroup, LaneTerms, MarkKind, MenuGroup, MessageView, Milestone, Narration, NodeView,
-    RequestEvent,
+    FactGroup, LaneTerms, MarkKind, MenuGroup, MessageView, Milestone, NodeView, RequestEvent,
 };
-use zab::ServerState;
 use zookeeper::{Client, ClientTimer, Code, Message, Note, Op, Output, Server, ServerTimer, Timer};
 
 use crate::observed_state::ObservedState;
@@ -422,11 +420,6 @@ impl Presentation for ZooKeeper {
         crate::copies::copies(world)
     }
 
-    fn narrate(&self, world: &World<Cluster>) -> Narration {
-        let (headline, rule) = headline(world);
-        Narration::new(headline, rule)
-    }
-
     fn epoch(&self, world: &World<Cluster>) -> Option<Epoch> {
         let epochs = servers(world).filter_map(|(_, server)| server.zab().established());
         let epoch = epochs.map(|established| established.epoch.0).max()?;
@@ -440,50 +433,4 @@ impl Presentation for ZooKeeper {
     fn node_actions(&self, world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
         actions::menu(world, node)
     }
-}
-
-/// The current state in a sentence, and the source of the rule behind it.
-fn headline(world: &World<Cluster>) -> (Sentence, &'static str) {
-    let zab = &config(world).zab;
-    if world.hosts().all(|(_, host)| host.boots == 0) {
-        let text = format!("{} servers are about to start.", zab.servers().count());
-        return (text.into(), "Zab §IV");
-    }
-    let up = servers(world).map(|(node, _)| node).collect();
-    if !zab.is_quorum(up) {
-        let (voters, need) = (zab.voters, zab.quorum());
-        let up = up.intersection(voters).count();
-        let text =
-            format!("No quorum: {up} of {} voting servers up, {need} needed.", voters.count());
-        return (text.into(), "Zab §II");
-    }
-    if let Some((node, server)) = leader(world) {
-        let zab_server = server.zab();
-        let pending = zab_server.log().len() - zab_server.delivered();
-        let epoch = Reference::epoch(zab_server.current().0);
-        let zxid = Reference::entry(zab_server.processed());
-        let rest = match pending {
-            0 => String::new(),
-            1 => "; one proposal is pending".to_owned(),
-            _ => format!("; {pending} proposals are pending"),
-        };
-        let text = sentence!(
-            world,
-            "{} leads epoch {} and has applied up to {}{rest}.",
-            node,
-            epoch,
-            zxid
-        );
-        return (text, "Zab §IV");
-    }
-    let elected: Vec<Sentence> = servers(world)
-        .filter(|(_, server)| server.zab().server_state() == ServerState::Leading)
-        .map(|(node, _)| sentence!(world, "{}", node))
-        .collect();
-    if elected.is_empty() {
-        return ("Leader election is in progress.".into(), "FastLeaderElection.lookForLeader");
-    }
-    let elected = Sentence::join(elected, " and ");
-    let text = sentence!(world, "{} won the election, but no leader is established yet.", elected);
-    (text, "Zab §IV, discovery and synchronisation")
 }

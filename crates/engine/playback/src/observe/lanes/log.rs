@@ -14,6 +14,8 @@ use crate::observe::replay::{Moment, Observation, Observer};
 
 /// The most intervals and the most injections that are kept. The oldest are dropped first.
 const RECORDS_MAX: usize = 8_192;
+/// How many intervals count as recent. They show who has just lost a session.
+const RECENT_MAX: usize = 16;
 /// Failures belong to one interval if at most this many requests succeed between them.
 const SUCCESSES_BETWEEN_MAX: u32 = 5;
 
@@ -76,6 +78,13 @@ impl LaneLog {
         let open = tracker.open.iter().filter(|(_, it)| is_conflict(it));
         let open = open.map(|(topic, it)| (topic.clone(), Interval { to_us: now.0, ..it.clone() }));
         ended.chain(open).collect()
+    }
+
+    /// Only the last few intervals that have ended up to this step, and no injections.
+    pub(crate) fn recent(&self, step: u64) -> Self {
+        let end = self.ended.partition_point(|(ended, ..)| *ended <= step);
+        let ended = self.ended.range(end.saturating_sub(RECENT_MAX)..end).cloned().collect();
+        Self { ended, start_us: self.start_us, ..Self::default() }
     }
 
     /// The lanes up to a moment, at which the tracker is.

@@ -13,10 +13,10 @@ use crate::observe::lanes::LaneLog;
 use crate::story::script::ScriptProgress;
 use crate::story::spotlight::{self, Cue};
 use crate::story::what_if::Stops;
-use crate::timeline::Timeline;
 use crate::timeline::event_buffer::EventKind;
 use crate::timeline::headlines::Headlines;
 use crate::timeline::playhead::Playhead;
+use crate::timeline::{Timeline, status};
 use crate::wording::actions::Sentences;
 
 /// After the last pause point, a caption of the script is shown this long, unless a key event happens.
@@ -38,12 +38,13 @@ pub(crate) enum News {
 
 /// What is said at the playhead.
 pub struct Captions<'a> {
+    timeline: &'a Timeline,
     playhead: &'a Playhead,
     script: ScriptProgress<'a>,
     stops: &'a Stops,
     lanes: &'a LaneLog,
     headlines: Option<&'a Headlines>,
-    /// The nodes whose key events are not told.
+    /// The spare servers, of which nothing is told.
     muted: NodeSet,
     /// The focus of the pause points that have none of their own.
     focus: Option<&'a Vec<Focus>>,
@@ -53,6 +54,7 @@ pub struct Captions<'a> {
 impl<'a> Captions<'a> {
     pub(crate) fn new(timeline: &'a Timeline, stops: &'a Stops, muted: NodeSet) -> Self {
         Self {
+            timeline,
             muted,
             playhead: timeline.playhead(),
             script: ScriptProgress::of(timeline),
@@ -140,13 +142,11 @@ impl<'a> Captions<'a> {
 
     /// The narration of this news, which may be older, beside the state at the playhead.
     pub(crate) fn with_state(&self, news: News) -> Narration {
-        let world = self.playhead.world();
+        let state = || Narration::new(status::brief(self.timeline, self.muted), "");
         match news {
             News::Stop(narration) | News::Headline(Some(narration)) => narration,
-            News::Headline(None) => world.config().system.narrate(world),
-            News::Latest { caption, event } => {
-                combine(caption, event, world.config().system.narrate(world))
-            }
+            News::Headline(None) => state(),
+            News::Latest { caption, event } => combine(caption, event, state()),
         }
     }
 

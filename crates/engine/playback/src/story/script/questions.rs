@@ -1,11 +1,12 @@
 //! The questions and tasks of the script: which one is open, and whether a task is solved.
 
+use protocol::NodeSet;
 use run_format::{Action, Trigger};
 use verify::ActionState;
 use view_model::{Task, TaskState, format_duration};
 
 use super::ScriptProgress;
-use crate::story::faults::Faults;
+use crate::timeline::status;
 
 /// The time for a task that its run's `until` does not limit.
 const TASK_US: u64 = 10_000_000;
@@ -56,7 +57,7 @@ impl<'a> ScriptProgress<'a> {
             .map(|stall| format!("{stall}."))
             .or_else(|| holds.then(|| "Every invariant still holds.".to_owned()))
             .or_else(|| self.unmet_need(condition))
-            .unwrap_or_else(|| self.final_state());
+            .unwrap_or_else(|| status::brief(self.timeline, NodeSet::default()).into());
         format!("The goal was not reached in time. {state}")
     }
 
@@ -68,23 +69,6 @@ impl<'a> ScriptProgress<'a> {
         world.process(node)?;
         let label = world.config().system.wait(world, node)?.requirements.into_iter().next()?.label;
         Some(format!("{name} still waits for this: {label}."))
-    }
-
-    /// The state of the system, and its active fault if it has just one.
-    fn final_state(self) -> String {
-        let world = self.run.world();
-        let state = world.config().system.narrate(world).headline;
-        let faults = Faults {
-            world,
-            at: self.at,
-            initial_network: self.saved.network,
-            requests: None,
-            hidden: protocol::NodeSet::default(),
-        };
-        match &faults.list()[..] {
-            [fault] => format!("{state} {}.", fault.text),
-            _ => state.to_string(),
-        }
     }
 
     /// The question or task whose answer the picture must not give away: the one at the playhead,
