@@ -237,29 +237,60 @@ test("a low window has large servers, and PBFT its figure beside them", async ()
   await page.done();
 });
 
-test("Enter sends a client's value, and typing after a leader's Write crashes nothing", async () => {
+test("Enter sends a client's value, and a leader has a field only after Write", async () => {
   const page = await open({ size: LOW });
   await api(page).seek(300_000);
   await page.click(handle("c1"));
   await page.keyboard.press("Enter");
   await reads(page, "c1 asks to write");
   await page.click(handle("s1"));
+  await page.waitForSelector('#verb-crash:has-text("s1")');
+  assert.equal(await page.locator("#verb-text").count(), 0, "X would crash the leader");
   await page.click('.selection-buttons button:text("Write")');
   await page.keyboard.type("x=5");
-  assert.deepEqual((await frame(page)).faults, []);
+  assert.deepEqual([await page.inputValue("#verb-text"), (await frame(page)).faults], ["x=5", []]);
   await page.done();
 });
 
-test("Show me lights each button before it acts, and Undo takes the action back", async () => {
+test("Show me lights each button, pauses on its answer, and a reload keeps the experiment", async () => {
   const page = await open({ hash: "play=pbft&try=lying-backup", size: LOW });
+  await page.selectOption(".speeds", { label: "1×" });
   await page.press("#show-me", "Enter");
   await page.waitForSelector('.is-lit:has-text("Lie")');
   await page.waitForSelector('.is-lit:has-text("Write")');
   await api(page).pause();
+  assert.equal(await page.textContent("#show-progress"), "Step 2 of 2");
+  await page.waitForSelector("#stop-show:focus");
   assert.deepEqual(await axe(page), []);
-  await page.waitForSelector('.stage .role:has-text("Byzantine")');
+  await page.evaluate(() => window.synod.play());
+  await page.waitForSelector('#answer .mention:text("s2")');
+  assert.equal((await api(page).state()).playing, false);
+  assert.deepEqual(await axe(page), []);
   await page.click("#do-undo");
   await page.waitForSelector('.stage .role:has-text("Byzantine")', { state: "detached" });
-  assert.equal(await page.locator(".is-lit").count(), 0);
+  assert.equal(await page.locator(".is-lit, #answer").count(), 0);
+  await page.click("#next-experiment");
+  await page.reload();
+  await isReady(page);
+  await page.waitForSelector('#next-experiment:has-text("Try 3 of 5")');
   await page.done();
+});
+
+test("a selection leaves the view switch in place, and a phone cuts no caption", async () => {
+  for (const size of [LOW, SIZES.phone]) {
+    const page = await open({ hash: "play=zookeeper", size });
+    const before = await page.locator(".arrangements").boundingBox();
+    await page.click(handle("c2"));
+    await page.waitForSelector("#verb-crash");
+    assert.deepEqual(await page.locator(".arrangements").boundingBox(), before);
+    if (size === SIZES.phone) {
+      const overflow = await page.$eval(".caption-row", (row) => {
+        const line = row.querySelector(".small-line");
+        line.append(" A sentence of many words ends on its result.".repeat(3));
+        return [line, row].map((part) => part.scrollHeight - part.clientHeight);
+      });
+      assert.deepEqual(overflow, [0, 0]);
+    }
+    await page.done();
+  }
 });

@@ -84,7 +84,7 @@ const PLAYGROUND: Playground = Playground {
     experiments: &[Experiment {
         id: "participant-crash",
         task: "Crash a participant.",
-        question: "What becomes of the next transaction?",
+        question: "What becomes of the transaction?",
         settings: &[],
         steps: &[(Cue::Then, Act::Crash("rm1"))],
         moment: Cue::AfterMs(300),

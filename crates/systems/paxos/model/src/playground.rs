@@ -25,7 +25,7 @@ const EXPERIMENTS: &[Experiment] = &[
     },
     Experiment {
         id: "second-value",
-        task: "Let c1 propose a value. Once it is chosen, let c2 propose another.",
+        task: "Let c1 propose. Once its value is chosen, let c2 propose.",
         question: "Can a second value replace the first?",
         settings: &[],
         steps: &[(Then, Press("c1", "Propose")), (Answered("c1"), Press("c2", "Propose"))],
