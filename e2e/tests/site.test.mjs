@@ -101,7 +101,8 @@ test("an article folds only its answers, and prints every stop and answer", asyn
   assert.equal(await count(".answer details p:visible, .verdict p:visible"), 0);
   await page.emulateMedia({ media: "print" });
   assert.equal(await count(".stop:not(:visible), .ending:visible"), 0);
-  assert.match(await page.innerText("#tied-vote .answer"), /Nobody\./);
+  assert.ok(await count("#tied-vote .verdict p:visible") > 0);
+  assert.equal(await count(".verdict p:not(:visible)"), 0);
 });
 
 const validator = new HtmlValidate({ extends: ["html-validate:standard"] });

@@ -20,6 +20,11 @@ title = "Points"
 points = ["TEXT"]
 
 [[slide]]
+title = "Told twice"
+points = ["A quorum is 2f + 1"]
+prose = "Any two sets of 2f + 1 replicas have a correct one in common."
+
+[[slide]]
 id = "quiz"
 conclusion = "The conclusion."
 
@@ -51,7 +56,7 @@ fn text_stays_text() {
 
 #[test]
 #[ignore = "slow: exports or plays whole decks"]
-fn figure_starts_at_its_first_stop_and_only_the_answer_is_folded() {
+fn figure_starts_at_its_first_stop_and_alone_has_the_question() {
     let (_, page) = exported("export-answer", "plain");
     assert!(page.contains("<p>First plain</p><p>Second</p>"));
     assert!(page.contains(r#"<link rel="canonical" href="https://example.org/talk/">"#));
@@ -61,24 +66,23 @@ fn figure_starts_at_its_first_stop_and_only_the_answer_is_folded() {
 
     let (figure, rest) = rest.split_once("</figure>").unwrap();
     assert!(figure.contains(r#"aria-label="Stop 1 of 3: Before plain" checked"#), "{figure}");
-    let (question, rest) = rest.split_once("<details>").unwrap();
-    let (answer, after) = rest.split_once("</details>").unwrap();
-    assert!(question.contains("Which?") && !question.contains("The reason."));
-    assert!(answer.contains("The reason.") && !after.contains("The reason."));
+    assert!(figure.contains("Which?") && figure.contains("The reason."));
+    assert!(!rest.contains("Which?") && !rest.contains("The reason."));
     for text in ["The outcome.", "<svg", "The conclusion."] {
-        assert!(after.contains(text) && !answer.contains(text), "{text}");
+        assert!(rest.contains(text), "{text}");
     }
+    assert!(before.contains("2f\u{a0}+\u{a0}1") && !before.contains("A quorum is"), "{before}");
 }
 
 #[test]
 #[ignore = "slow: exports or plays whole decks"]
-fn outcomes_of_a_slider_follow_the_folded_answer() {
+fn outcomes_of_a_slider_follow_the_question() {
     let slider = "slider = { setting = 'servers', values = ['3', '5'] }\nconclusion =";
     let deck = DECK.replace("conclusion =", slider);
     let folder = Folder::new("export-slider", &[("talk.toml", &deck)]);
     folder.synod("export talk.toml -o site").assert_status(0);
     let page = fs::read_to_string(folder.0.join("site/index.html")).unwrap();
-    let (_, after_answer) = page.rsplit_once("</details>").unwrap();
+    let (_, after_answer) = page.rsplit_once("The reason.").unwrap();
     assert!(after_answer.contains(r#"<dl class="outcomes">"#));
 }
 

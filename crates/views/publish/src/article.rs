@@ -126,10 +126,13 @@ impl Writer<'_> {
         let exercise = self.links.page.filter(|_| !card.exercise.is_empty());
         // Prose takes the place of a subtitle, as it does for a run.
         let has_subtitle = !card.subtitle.is_empty() && slide.prose.is_empty();
+        // Long prose says what the points do, while a short one only leads to them, as in a summary.
+        let listed = card.points.concat();
+        let has_points = slide.prose.len() < 2 * listed.len() || listed.contains("://");
         html! {
             (self.prose.paragraphs(&slide.prose))
             @if has_subtitle { p.subtitle dir=[dir(&card.subtitle)] { (card.subtitle) } }
-            (self.prose.points(&card.points))
+            @if has_points { (self.prose.points(&card.points)) }
             (picture)
             (table::table(card))
             @if let Some(figure) = card.figure { (self.cases(figure)) }

@@ -63,6 +63,8 @@ impl Prose {
     }
 
     fn with_terms(&self, text: &str) -> Markup {
+        // A sum such as “2f + 1” stays on one line.
+        let text = &text.replace(" + ", "\u{a0}+\u{a0}");
         let mut terms = self.terms.borrow_mut();
         let uses = terms.first_uses(text);
         let ends = std::iter::once(0).chain(uses.iter().map(|first| first.range.end));

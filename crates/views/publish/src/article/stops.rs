@@ -1,8 +1,8 @@
 //! The figure of a slide. It looks like the simple player, which can take its place.
 //!
 //! A figure starts at its first stop. Its steps and choices are radio buttons, so they work without a
-//! script. For a reader who only scrolls, its questions and a still of its last stop follow it. The
-//! stops in between are not listed, because their captions need their pictures.
+//! script. For a reader who only scrolls, a still of its last stop follows it. The stops in between
+//! are not listed, because their captions need their pictures, and the still would answer a question.
 
 use maud::{Markup, html};
 use playback::spotlight::highlighted_names;
@@ -31,17 +31,17 @@ pub(super) struct LiveLink<'a> {
     pub(super) player: Option<&'a str>,
 }
 
-/// The figure of the slide with this id, its questions with their folded answers, and how it ends.
+/// The figure of the slide with this id, how it ends, and the answers that it cannot give itself.
 pub(super) fn figure(stops: &[Stop], slide_id: &str, live: Option<&LiveLink<'_>>) -> Markup {
     if stops.is_empty() {
         return html! {};
     }
     html! {
         (Figure { slide_id, stops }.write(live))
-        @for (index, stop) in stops.iter().enumerate() {
-            @if is_question(stop) { (question(stop, index)) }
-        }
         @if let [_, .., last] = stops { (ending(last)) }
+        @for (index, stop) in stops.iter().enumerate() {
+            @if is_question(stop) && stop.stop.action.solution.correct.is_none() { (question(stop, index)) }
+        }
     }
 }
 
@@ -179,7 +179,7 @@ fn verdict(solution: &Solution) -> Markup {
     }
 }
 
-/// The question at a stop, with its answer folded.
+/// A task or a question without a correct choice, with its answer folded.
 fn question(stop: &Stop, index: usize) -> Markup {
     let action = &stop.stop.action;
     let solution = &action.solution;
@@ -193,17 +193,14 @@ fn question(stop: &Stop, index: usize) -> Markup {
             @if let Some(explanation) = solution.explanation() {
                 details {
                     summary { @if action.is_task() { "Show a solution" } @else { "Show the answer" } }
-                    p dir=[dir(explanation)] {
-                        @if let Some(choice) = solution.correct_choice() { b { (choice.trim_end_matches('.')) "." } " " }
-                        (solution.answer)
-                    }
+                    p dir=[dir(explanation)] { (explanation) }
                 }
             }
         }
     }
 }
 
-/// The last stop as a still. Its caption comes last, far from a reader who is still at the question.
+/// The last stop as a still.
 fn ending(last: &Stop) -> Markup {
     let text = own_text(last);
     html! {
