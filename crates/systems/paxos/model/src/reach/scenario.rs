@@ -9,7 +9,7 @@ use system_api::{Cluster, Config, Stage, Verdict};
 use super::search::{Problem, Round, possible_quorum};
 use crate::quorums::{PHASE_1, PHASE_2};
 use crate::settings::PROPOSERS_APART;
-use crate::system::{Paxos, core_config};
+use crate::system::core_config;
 
 /// With these, a node acts only on a command or a message.
 const SETTINGS: &[(&str, &str)] = &[
@@ -39,7 +39,7 @@ pub(super) fn play(
     settings.extend(quorums.into_iter().filter(|(_, size)| *size != PHASE_1.default));
     let mut hide = vec![Detail::Clients, Detail::Timers];
     hide.extend(is_apart.then(|| Detail::Node("l1".to_owned())));
-    let mut stage = Stage::new(&Paxos, "How these acceptances came about", &settings, hide);
+    let mut stage = Stage::new(given.system, "How these acceptances came about", &settings, hide);
     stage.command("view sequence");
     stage.stop("No acceptor has promised or accepted anything yet.");
     for round in &rounds {
