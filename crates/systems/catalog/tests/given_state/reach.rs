@@ -81,7 +81,6 @@ fn verdicts_are_worded_for_students() {
         ("paxos", "accepted = ['1 x', '2 x', '3 y']"),
         ("paxos", "accepted = '3.1 x, 3.1 x, 4.5 x, 4.5 x, 4.5 x'"),
         ("paxos", "accepted = '1.1 x, 2.3 y, 2.1 x'"),
-        ("paxos", "accepted = '4.3 x, 3.1 x, 4.3 x'"),
         ("paxos", "accepted = '1.1 x, 2.1 y, -', phase2-quorum = 1"),
         ("paxos", "accepted = ['4 red', '6 green', '9 blue']"),
         ("paxos", "accepted = '1.1 x, 1.2 x, 1.3 y'"),
@@ -89,7 +88,7 @@ fn verdicts_are_worded_for_students() {
         ("paxos", "accepted = ['1 x', '2 y', '2 y', '3 z', '4 x']"),
         ("paxos", "accepted = '1.1 x, 1.1 x, 2.1 y'"),
         ("paxos", "accepted = '1.3 x, 2.1 x, 2.2 y'"),
-        ("paxos", "accepted = '1.9 x, -, -'"),
+        ("paxos", "accepted = '1.7 x, 2.1 x, 2.2 y'"),
     ];
     let mut lines = Vec::new();
     for (system, settings) in cases {

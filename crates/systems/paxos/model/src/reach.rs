@@ -10,9 +10,9 @@ mod search;
 use paxos::{Ballot, Proposal};
 use system_api::{Config, Verdict, enumeration, number_word};
 
-use self::search::{Failure, PROPOSERS_MAX, Problem, Round, STATES_MAX};
+use self::search::{Failure, NUMBER_MAX, Problem, Round, STATES_MAX};
 use crate::given;
-use crate::settings::PROPOSERS_APART;
+use crate::settings::PROPOSERS_MAX;
 use crate::system::core_config;
 
 /// The verdict on the acceptances of a run.
@@ -24,29 +24,23 @@ pub(crate) fn verdict(config: &Config) -> Verdict {
     let quorum =
         usize::try_from(rules.promises_needed()).expect("there are at most seven acceptors");
     let problem = Problem { goal: &goal, quorum };
-    let mut rounds = match problem.solve(Some(PROPOSERS_MAX)) {
+    let mut rounds = match problem.solve(Some(NUMBER_MAX)) {
         Ok(rounds) => rounds,
         Err(Failure::Impossible) => return Verdict::Impossible(reason::explain(problem, config)),
         Err(Failure::Limit) => return Verdict::beyond_limit(STATES_MAX),
     };
-    // With the roles together, every acceptor is a proposer.
-    let acceptors = u8::try_from(goal.len()).expect("there are at most seven acceptors");
-    let proposers = acceptors.max(PROPOSERS_APART);
-    if let Some(fewer) =
-        (PROPOSERS_APART..=proposers).find_map(|count| problem.solve(Some(count)).ok())
-    {
+    // Each further proposer is one more row of the figure.
+    if let Some(fewer) = (2..=PROPOSERS_MAX).find_map(|count| problem.solve(Some(count)).ok()) {
         rounds = fewer;
     }
-    let ballots = rounds.iter().map(|round| round.proposal.ballot);
-    if let Some(ballot) = ballots.clone().find(|ballot| proposers <= ballot.proposer.0) {
+    let mut ballots = rounds.iter().map(|round| round.proposal.ballot);
+    if let Some(ballot) = ballots.find(|ballot| PROPOSERS_MAX <= ballot.proposer.0) {
         return Verdict::Unknown(format!(
-            "They would need ballot {ballot}, but this cluster cannot have a proposer {}: it has at most {}.",
-            ballot.proposer.0 + 1,
-            number_word(proposers.into())
+            "They would need ballot {ballot}, but a run has at most {} proposers.",
+            number_word(PROPOSERS_MAX.into())
         ));
     }
-    let summary = summary(&rounds, &goal);
-    scenario::play(rounds, problem, config, summary)
+    scenario::play(&rounds, problem, config, summary(&rounds, &goal))
 }
 
 fn summary(rounds: &[Round], goal: &[Option<Proposal>]) -> String {

@@ -12,8 +12,8 @@ use crate::bugs::{BUGS, core_bug};
 use crate::{given, quorums};
 
 const ACCEPTORS_MAX: u8 = 7;
-/// The number of proposers if each server has one role.
-pub(crate) const PROPOSERS_APART: u8 = 2;
+/// As many as there are with the roles together.
+pub(crate) const PROPOSERS_MAX: u8 = ACCEPTORS_MAX;
 
 /// All settings, in the order of the form.
 pub(crate) const SETTINGS: &[SettingSpec] = &[
@@ -34,6 +34,13 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "together",
         "Whether proposer, acceptor and learner run on the same server or on separate ones (Paxos Made Simple §2.5)",
     ),
+    SettingSpec::new(
+        "proposers",
+        "Proposers",
+        SettingValues::Number(2, PROPOSERS_MAX as u64),
+        "2",
+        "The second number of a ballot is that of its proposer",
+    ).only_with("roles", &["apart"]),
     SettingSpec::new(
         "clients",
         "Clients",
@@ -110,7 +117,7 @@ pub(crate) fn build(settings: &mut Settings) -> Result<(Roster, Rc<Config>), Set
     given::GIVEN.set_size(settings, ACCEPTORS_MAX)?;
     let number =
         |key| u8::try_from(settings.number(key)).expect("the setting's limit fits in a byte");
-    let acceptors = number("servers");
+    let (proposers, acceptors) = (number("proposers"), number("servers"));
     let set = |from, count| (from..from + count).map(NodeId).collect::<NodeSet>();
     let (servers, clients) = (NodeGroup::servers(acceptors), NodeGroup::clients(number("clients")));
     let group = |column, prefix, [title, role]: [&'static str; 2], count| NodeGroup {
@@ -124,16 +131,12 @@ pub(crate) fn build(settings: &mut Settings) -> Result<(Roster, Rc<Config>), Set
     let (groups, [proposers, acceptors, learners]) = match settings.text("roles") {
         "apart" => (
             vec![
-                group(1, "p", ["Proposers", "Proposer"], PROPOSERS_APART),
+                group(1, "p", ["Proposers", "Proposer"], proposers),
                 NodeGroup { is_voter: true, ..group(2, "a", ["Acceptors", "Acceptor"], acceptors) },
                 group(3, "l", ["Learner", "Learner"], 1),
                 NodeGroup { zone: Zone::Column(0), ..clients },
             ],
-            [
-                set(0, PROPOSERS_APART),
-                set(PROPOSERS_APART, acceptors),
-                set(PROPOSERS_APART + acceptors, 1),
-            ],
+            [set(0, proposers), set(proposers, acceptors), set(proposers + acceptors, 1)],
         ),
         // Servers that have all three roles are peers, so they form a ring.
         _ => (vec![servers, clients], [set(0, acceptors); 3]),

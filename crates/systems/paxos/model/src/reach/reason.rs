@@ -3,7 +3,7 @@
 use paxos::{Ballot, Proposal};
 use system_api::{Config, enumeration, number_word};
 
-use super::search::{Failure, PROPOSERS_MAX, Problem};
+use super::search::{Failure, NUMBER_MAX, Problem};
 use crate::system::core_config;
 
 /// The first ballot that finds no quorum for its value, what its quorums would report, and why no
@@ -17,7 +17,7 @@ pub(super) fn explain(problem: Problem<'_>, config: &Config) -> String {
     proposals.sort_unstable();
     let is_impossible = |proposal: &&Proposal| {
         let shorter = Problem { goal: &up_to(proposal.ballot), quorum };
-        shorter.solve(Some(PROPOSERS_MAX)) == Err(Failure::Impossible)
+        shorter.solve(Some(NUMBER_MAX)) == Err(Failure::Impossible)
     };
     let Proposal { ballot, value } =
         *proposals.iter().find(is_impossible).expect("the last ballot fails");

@@ -1,18 +1,21 @@
 //! Plays the ballots of a history in the simulator, with a stop for each.
 
+use std::cmp::Reverse;
+
 use paxos::{Message, Node, Phase, Proposal};
 use protocol::NodeId;
 use run_format::Detail;
 use sim::World;
 use system_api::{Cluster, Config, Stage, Verdict};
 
-use super::search::{Problem, Round, possible_quorum};
+use super::search::{Problem, Round};
 use crate::quorums::{PHASE_1, PHASE_2};
-use crate::settings::PROPOSERS_APART;
 use crate::system::core_config;
 
-/// With these, a node acts only on a command or a message.
+/// With these, a node acts only on a command or a message. The roles are apart, because a server
+/// cannot lose a message to its own acceptor.
 const SETTINGS: &[(&str, &str)] = &[
+    ("roles", "apart"),
     ("clients", "1"),
     ("think", "off"),
     ("timeout", "10min"),
@@ -22,27 +25,25 @@ const SETTINGS: &[(&str, &str)] = &[
 
 /// The verdict is “possible” if the simulator ends with the goal.
 pub(super) fn play(
-    mut rounds: Vec<Round>,
+    rounds: &[Round],
     problem: Problem<'_>,
     given: &Config,
     summary: String,
 ) -> Verdict {
-    let is_apart = rounds.iter().all(|round| round.proposal.ballot.proposer.0 < PROPOSERS_APART);
-    if !is_apart {
-        problem.add_own_acceptances(&mut rounds);
-    }
-    let servers = problem.goal.len().to_string();
-    let mut settings =
-        vec![("servers", servers.as_str()), ("roles", if is_apart { "apart" } else { "together" })];
+    let used: Vec<u8> = rounds.iter().map(|round| round.proposal.ballot.proposer.0 + 1).collect();
+    let proposers = used.iter().copied().fold(2, u8::max);
+    let counts = [problem.goal.len().to_string(), proposers.to_string()];
+    let mut settings = vec![("servers", counts[0].as_str()), ("proposers", counts[1].as_str())];
     settings.extend(SETTINGS);
     let quorums = [PHASE_1, PHASE_2].map(|size| (size.key, given.settings.text(size.key)));
     settings.extend(quorums.into_iter().filter(|(_, size)| *size != PHASE_1.default));
-    let mut hide = vec![Detail::Clients, Detail::Timers];
-    hide.extend(is_apart.then(|| Detail::Node("l1".to_owned())));
+    let mut hide = vec![Detail::Clients, Detail::Timers, Detail::Node("l1".to_owned())];
+    let idle = (1..=proposers).filter(|number| !used.contains(number));
+    hide.extend(idle.map(|number| Detail::Node(format!("p{number}"))));
     let mut stage = Stage::new(given.system, "How these acceptances came about", &settings, hide);
     stage.command("view sequence");
     stage.stop("No acceptor has promised or accepted anything yet.");
-    for round in &rounds {
+    for round in rounds {
         let caption = play_ballot(&mut stage, round, problem);
         stage.stop(&caption);
     }
@@ -67,12 +68,6 @@ fn play_ballot(stage: &mut Stage, round: &Round, problem: Problem<'_>) -> String
     if highest.is_none() && has_value(stage.world(), proposer) {
         restart(stage, &name);
     }
-    // Its messages to its own acceptor cannot be lost, but they wait for its disk.
-    let is_acceptor = all.contains(&proposer);
-    let is_late = is_acceptor && !quorum.contains(&proposer);
-    if is_late {
-        stage.command(&format!("fsync {name} constant 30ms"));
-    }
     stage.command(&format!("{name} prepare {ballot}"));
     if highest.is_none() {
         if all.iter().any(|node| accepted(stage.world(), *node).is_some()) {
@@ -90,17 +85,7 @@ fn play_ballot(stage: &mut Stage, round: &Round, problem: Problem<'_>) -> String
         | Message::Refused { .. }
         | Message::Chosen(_) => false,
     };
-    let loses_power = is_acceptor && !accepting.contains(&proposer);
-    if loses_power {
-        stage.play_until(&|world| has_accepted_own(world, round.proposal), &is_lost);
-        stage.command(&format!("power off {name}"));
-        stage.settle(&is_lost);
-        stage.command(&format!("restart {name}"));
-    }
     stage.settle(&is_lost);
-    if is_late {
-        stage.command(&format!("fsync {name} normal"));
-    }
 
     let promises = format!(
         "{name} gets promises for ballot {ballot} from {}.",
@@ -114,9 +99,6 @@ fn play_ballot(stage: &mut Stage, round: &Round, problem: Problem<'_>) -> String
     };
     let receivers = roster.names(accepting.iter().copied());
     let result = match accepting.len() {
-        _ if loses_power => format!(
-            "It loses power before its own disk has that, so only {receivers} can accept it."
-        ),
         count if count == all.len() => "All accept it.".to_owned(),
         1 => format!("Only {receivers} accepts it."),
         _ => format!("{receivers} accept it."),
@@ -124,21 +106,21 @@ fn play_ballot(stage: &mut Stage, round: &Round, problem: Problem<'_>) -> String
     format!("{promises} {choice}. {result}")
 }
 
-/// Acceptors whose reports allow the value, preferably the proposer's own and those that accept it.
+/// Acceptors whose reports allow the value, preferably those that accept it.
 fn quorum(
     world: &World<Cluster>,
     proposal: Proposal,
     accepting: &[NodeId],
     size: usize,
 ) -> Vec<NodeId> {
-    let all: Vec<NodeId> = acceptors(world).collect();
-    let reports: Vec<Option<Proposal>> = all.iter().map(|node| accepted(world, *node)).collect();
+    let reports = acceptors(world).filter_map(|node| accepted(world, node));
+    let highest = reports.filter(|held| held.value == proposal.value).max();
     let mut quorum: Vec<NodeId> =
-        possible_quorum(&reports, proposal.value).into_iter().map(|index| all[index]).collect();
+        acceptors(world).filter(|node| accepted(world, *node) <= highest).collect();
+    quorum.sort_by_key(|node| Reverse(accepted(world, *node)));
     // The highest report has the value, and must stay.
-    let fixed = usize::from(accepted(world, quorum[0]).is_some());
-    quorum[fixed..]
-        .sort_by_key(|node| (*node != proposal.ballot.proposer, !accepting.contains(node)));
+    let fixed = usize::from(highest.is_some());
+    quorum[fixed..].sort_by_key(|node| !accepting.contains(node));
     quorum.truncate(size);
     quorum.sort_unstable();
     quorum
@@ -165,8 +147,4 @@ fn has_value(world: &World<Cluster>, node: NodeId) -> bool {
     server(world, node)
         .and_then(paxos::Server::proposer)
         .is_some_and(|proposer| proposer.value().is_some() || proposer.phase() != Phase::Idle)
-}
-
-fn has_accepted_own(world: &World<Cluster>, proposal: Proposal) -> bool {
-    accepted(world, proposal.ballot.proposer) == Some(proposal)
 }

@@ -6,14 +6,13 @@
 //! overwrites it with the ballot that needed it. The unseen ballot needs a quorum in turn, and it can
 //! be in the way of those in between. Trying every place for it covers every history.
 
-use std::cmp::Reverse;
 use std::collections::{BTreeMap, VecDeque};
 
 use paxos::{Ballot, Proposal, Value};
 use protocol::NodeId;
 
 /// The highest number of a proposer in a ballot.
-pub(super) const PROPOSERS_MAX: u8 = 9;
+pub(super) const NUMBER_MAX: u8 = 9;
 /// The most states of one search.
 pub(super) const STATES_MAX: usize = 20_000;
 
@@ -59,7 +58,7 @@ impl Problem<'_> {
         let mut states = 0;
         while let Some((open, slots)) = queue.pop_front() {
             let Some(index) = (0..open).rfind(|index| !self.has_quorum(&slots[..=*index])) else {
-                let ballots = number(&slots, proposers.unwrap_or(PROPOSERS_MAX));
+                let ballots = number(&slots, proposers.unwrap_or(NUMBER_MAX));
                 let round = |(slot, ballot): (Slot, Ballot)| Round {
                     proposal: Proposal { ballot, value: slot.value },
                     acceptors: slot.acceptors,
@@ -95,36 +94,6 @@ impl Problem<'_> {
         Err(Failure::Impossible)
     }
 
-    /// Lets a proposer that is also an acceptor accept its own proposal, wherever that spoils nothing.
-    /// Otherwise it has to lose power.
-    pub(super) fn add_own_acceptances(self, rounds: &mut [Round]) {
-        for index in 0..rounds.len() {
-            let own = usize::from(rounds[index].proposal.ballot.proposer.0);
-            if rounds[index].acceptors.contains(&own) {
-                continue;
-            }
-            rounds[index].acceptors.push(own);
-            if self.is_solved_by(rounds) {
-                rounds[index].acceptors.sort_unstable();
-            } else {
-                rounds[index].acceptors.pop();
-            }
-        }
-    }
-
-    fn is_solved_by(self, rounds: &[Round]) -> bool {
-        let mut accepted = vec![None; self.goal.len()];
-        for round in rounds {
-            if possible_quorum(&accepted, round.proposal.value).len() < self.quorum {
-                return false;
-            }
-            for acceptor in &round.acceptors {
-                accepted[*acceptor] = Some(round.proposal);
-            }
-        }
-        accepted == self.goal
-    }
-
     fn given_slots(self) -> Vec<Slot> {
         let mut slots: BTreeMap<Ballot, Slot> = BTreeMap::new();
         for (acceptor, held) in self.goal.iter().enumerate() {
@@ -148,15 +117,6 @@ impl Problem<'_> {
         excluded.dedup();
         self.quorum <= self.goal.len() - excluded.len()
     }
-}
-
-/// The most acceptors whose reports together allow this value, the highest report first.
-pub(super) fn possible_quorum(accepted: &[Option<Proposal>], value: Value) -> Vec<usize> {
-    let highest = accepted.iter().flatten().copied().filter(|held| held.value == value).max();
-    let mut acceptors: Vec<usize> =
-        (0..accepted.len()).filter(|acceptor| accepted[*acceptor] <= highest).collect();
-    acceptors.sort_by_key(|acceptor| Reverse(accepted[*acceptor]));
-    acceptors
 }
 
 /// Gives each unseen ballot the next number after the ballot before it. If there is no room, the
