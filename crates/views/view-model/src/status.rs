@@ -1,4 +1,4 @@
-//! The status of a free run: where things stand now. It tells no past, and gives no cause.
+//! The status of a free run: where things stand now. Of the past it tells only a violation.
 
 use protocol::{NodeId, NodeSet};
 use sim::Sentence;

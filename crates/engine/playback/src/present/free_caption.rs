@@ -32,7 +32,7 @@ pub struct Rest {
 /// What the caption of a free run says.
 pub enum FreeCaption {
     /// A headline, in the words that it had when its turn came.
-    Headline(Headline),
+    Headline(Box<Headline>),
     /// Nothing decisive moves.
     Rest(Rest),
 }
@@ -61,15 +61,16 @@ impl Hold {
     pub(super) fn new(simulation: &Simulation) -> Self {
         let recent = recent_headlines(simulation);
         let caption = match recent.last() {
-            Some(&newest) if !simulation.is_quiet() => FreeCaption::Headline(newest.clone()),
+            Some(&newest) if !simulation.is_quiet() => {
+                FreeCaption::Headline(Box::new(newest.clone()))
+            }
             Some(_) | None => FreeCaption::Rest(Rest::of(simulation)),
         };
         Self { caption, changes: 0, shown_ms: 0.0, check_ms: 0.0, number: highest_number(&recent) }
     }
 
-    /// Follows a frame that has played for `passed_ms`. `may_rest` says that no headline is expected
-    /// soon.
-    pub(super) fn follow(&mut self, simulation: &Simulation, passed_ms: f64, may_rest: bool) {
+    /// Follows a frame that has played for `passed_ms`. The next decision is `next_ms` away.
+    pub(super) fn follow(&mut self, simulation: &Simulation, passed_ms: f64, next_ms: f64) {
         let is_read = self.pass(passed_ms);
         let mut waiting = recent_headlines(simulation);
         // A new wording keeps its number, so like events are told once.
@@ -83,11 +84,15 @@ impl Hold {
             // What has followed it can still have a turn: it is often what the user waits for.
             waiting.retain(|headline| headline.step <= next.step);
             self.number = highest_number(&waiting);
-            return self.show(FreeCaption::Headline(next.clone()));
+            return self.show(FreeCaption::Headline(Box::new(next.clone())));
         }
 
         let is_status_due = match self.caption {
-            FreeCaption::Headline(_) => may_rest && LAST_HEADLINE_MS <= self.shown_ms,
+            FreeCaption::Headline(_) if self.shown_ms < LAST_HEADLINE_MS => false,
+            // The status would delay the next headline. But in a stalled cluster, that decides nothing.
+            FreeCaption::Headline(_) => {
+                HOLD_MS <= next_ms || simulation.inspector().diagnosis().is_some()
+            }
             FreeCaption::Rest(_) => self.check_ms <= self.shown_ms,
         };
         if is_status_due {

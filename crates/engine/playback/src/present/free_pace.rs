@@ -25,8 +25,6 @@ const HOP_MS: f64 = 650.0;
 const GAP_MS: f64 = 550.0;
 /// A wait for a timeout is shown this many times slower than real time.
 const WAIT_SLOWDOWN: f64 = 4.0;
-/// The status is not shown during a wait that has less than this left.
-const REST_MS_MIN: f64 = 1_500.0;
 /// How many steps the search for the next decision stays ahead of the playhead.
 const STEPS_AHEAD: u64 = 8_000;
 
@@ -124,12 +122,11 @@ impl FreePace {
         has_time: &mut dyn FnMut() -> bool,
     ) -> Option<StopReason> {
         let stop = self.play(simulation, passed_ms, limit_us, has_time);
-        let is_next_far = self
-            .next
-            .is_none_or(|next| REST_MS_MIN * self.gap_speed <= self.approach_us(next) - self.at_us);
-        // In a cluster that is stalled, what its nodes still try decides nothing.
-        let may_rest = is_next_far || simulation.inspector().diagnosis().is_some();
-        self.hold.follow(simulation, passed_ms, may_rest);
+        let next_ms = match self.next {
+            Some(next) => (self.approach_us(next) - self.at_us) / self.gap_speed,
+            None => f64::INFINITY,
+        };
+        self.hold.follow(simulation, passed_ms, next_ms);
         stop
     }
 
@@ -252,8 +249,8 @@ impl Search {
                 if event.note.plural.is_some() {
                     event.identity.clients = NodeSet::default();
                 }
-                let is_told = event.is_told(requests.pending().is_some());
-                if is_told && !event.identity.is_repeat(seen_notes.iter()) {
+                if event.is_told(requests.pending()) && !event.identity.is_repeat(seen_notes.iter())
+                {
                     seen_notes.push(event.identity);
                     is_decision = true;
                 }

@@ -341,7 +341,7 @@ impl Headlines {
 
     /// The highest note of a step, as the second line of that step's headline.
     fn reason(&mut self, notes: &[NoteEvent], seen: Seen<'_>) -> Option<Sentence> {
-        let reasons = notes.iter().filter(|event| event.is_told(true));
+        let reasons = notes.iter().filter(|event| event.is_news() || event.is_stage());
         let best = reasons.max_by_key(|event| event.note.rank)?;
         self.remember(best, seen);
         Some(best.note.present.clone().finished())
@@ -371,10 +371,10 @@ impl Headlines {
 
     /// Tells the highest note of a step, if that is news.
     fn add_note(&mut self, notes: &[NoteEvent], seen: Seen<'_>) {
-        let is_awaited = seen.requests.is_some_and(|requests| requests.pending().is_some());
+        let awaited = seen.requests.and_then(RequestFollower::pending);
         let best = notes
             .iter()
-            .filter(|event| event.is_told(is_awaited))
+            .filter(|event| event.is_told(awaited))
             .max_by_key(|event| (!self.is_repeat(event), event.note.rank));
         let Some(event) = best else { return };
         let (number, mut nodes) = self.headline_to_join(event).unzip();

@@ -50,7 +50,7 @@ pub(crate) fn status(timeline: &Timeline, spares: NodeSet, request: Option<&Requ
     let has_service = service.is_some();
     let has_conflict = matches!(service, Some((StatusClaim::Lane(_, LaneValue::Conflict(_)), _)));
     let diagnosis = config.system.diagnosis(world);
-    let servers = present.servers(diagnosis.is_some());
+    let servers = present.servers(diagnosis.as_deref());
     let obstacle = diagnosis.map(Sentence::from).or_else(|| config.system.impairment(world));
     let trouble = obstacle
         .map(|clause| (StatusClaim::Diagnosis, clause))
@@ -96,7 +96,7 @@ pub(crate) fn brief(timeline: &Timeline, spares: NodeSet) -> Sentence {
     let present = Present::new(timeline, timeline.recent_lanes(), spares);
     let has_election = present.world.config().election().is_some();
     let service = if has_election { None } else { present.service() };
-    let part = service.or_else(|| present.servers(false));
+    let part = service.or_else(|| present.servers(None));
     part.map_or_else(|| ALL_UP.into(), |(_, clause)| clause).finished()
 }
 
@@ -160,9 +160,9 @@ impl<'a> Present<'a> {
         Some((StatusClaim::Lane(lane.topic.clone(), lane.last().value.clone()), clause))
     }
 
-    /// Who leads the servers, and which of them are missing. `is_stalled` says that a diagnosis has
-    /// told already why nobody leads.
-    fn servers(&self, is_stalled: bool) -> Option<Part> {
+    /// Who leads the servers, and which of them are missing. A diagnosis has told already why
+    /// nobody leads.
+    fn servers(&self, diagnosis: Option<&str>) -> Option<Part> {
         let world = self.world;
         let those = |test: &dyn Fn(NodeId) -> bool| {
             self.servers.iter().filter(|node| test(*node)).collect::<NodeSet>()
@@ -176,7 +176,7 @@ impl<'a> Present<'a> {
 
         let mut clauses = Vec::new();
         if let Some(lane) = self.lanes.get(&Topic::Leader)
-            && (leader.is_some() || !is_stalled)
+            && (leader.is_some() || diagnosis.is_none())
         {
             clauses.push(self.leader_clause(lane));
         }

@@ -139,7 +139,8 @@ fn is_lane_true(world: &World<Cluster>, topic: &Topic, value: &LaneValue) -> boo
             roster.servers().any(|node| has(world, node, &copies))
         }),
         (Topic::List(caller), LaneValue::List { dead, missing }) => {
-            let Some(registry::Node::Caller(caller)) = world.process(*caller).map(|it| it.get())
+            let Some(registry::Node::Caller(caller)) =
+                world.process(*caller).map(system_api::Value::get)
             else {
                 return false;
             };

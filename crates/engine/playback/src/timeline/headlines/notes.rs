@@ -6,6 +6,8 @@ use system_api::{Cluster, Node, headline_note};
 use verify::Run;
 use view_model::KeyNote;
 
+use crate::observe::request::Request;
+
 /// A note of this rank is news by itself.
 const RANK_MIN: u8 = 3;
 /// A note of this rank is a stage of a request, such as a commit. It is news only while the user
@@ -61,9 +63,13 @@ impl NoteEvent {
         self.note.rank >= RANK_MIN
     }
 
-    /// `is_awaited` says that the user waits for a reply.
-    pub(crate) const fn is_told(&self, is_awaited: bool) -> bool {
-        self.is_news() || is_awaited && self.note.rank == STAGE_RANK
+    pub(super) const fn is_stage(&self) -> bool {
+        self.note.rank == STAGE_RANK
+    }
+
+    /// `awaited` is the user's request, if it has no reply yet.
+    pub(crate) const fn is_told(&self, awaited: Option<&Request>) -> bool {
+        self.is_news() || self.is_stage() && awaited.is_some()
     }
 }
 
