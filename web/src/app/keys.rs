@@ -60,12 +60,8 @@ impl App {
             && !press.alt
             && press.focus != Focus::Field
             && self.dialogs.open.is_none()
-            && self.is_typing()
-    }
-
-    /// Whether letters go to the field of the selected node.
-    pub(super) fn is_typing(&self) -> bool {
-        self.typing_for.is_some() && self.typing_for == self.workspace.pane().selected_actor()
+            && self.typing_for.is_some()
+            && self.typing_for == self.workspace.pane().selected_actor()
     }
 }
 

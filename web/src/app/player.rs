@@ -125,7 +125,7 @@ impl App {
         let last = html! {
             <button type="button" {id} class="button quiet" {onclick}>{ label }</button>
         };
-        selection::view(pane, self.is_typing(), last, intent)
+        selection::view(pane, self.typing_for, last, intent)
     }
 
     fn tree_button(&self) -> Option<Html> {

@@ -332,7 +332,9 @@ fn content(
         CaptionText::Answer(experiment) => html! {
             <>
                 <p class="small-line">{ experiment.question }</p>
-                <p id="answer" class="headline">{ spotlight::caption(experiment.answer, scenes) }</p>
+                <p id="answer" class="headline">
+                    { spotlight::caption(experiment.answer, scenes) }
+                </p>
             </>
         },
         CaptionText::Outcome(Narration { headline: first, detail: second, .. }) => html! {

@@ -29,7 +29,7 @@ const STAGE_SIZE: Size = (1280.0, 440.0);
 pub(crate) enum Destination {
     Home,
     /// What the tab last showed there. It is newer than the address.
-    Entry(ParsedEntry),
+    Entry(Box<ParsedEntry>),
     /// The link in the address.
     Link(Link),
 }
@@ -37,7 +37,7 @@ pub(crate) enum Destination {
 impl Destination {
     /// What a stored entry leads to. See [`HistoryEntry::parse`] for `legacy_deck`.
     pub(crate) fn of_entry(entry: HistoryEntry, legacy_deck: fn() -> Option<String>) -> Self {
-        if entry.is_home { Self::Home } else { Self::Entry(entry.parse(legacy_deck)) }
+        if entry.is_home { Self::Home } else { Self::Entry(Box::new(entry.parse(legacy_deck))) }
     }
 
     /// The links and files that it opens.

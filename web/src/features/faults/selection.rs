@@ -1,5 +1,6 @@
 //! The few actions that the simple player offers for whatever is selected.
 
+use scene::ActorId;
 use system_api::Act;
 use view_model::{Inspection, MenuAction, Selection, Verbs};
 use yew::{
@@ -21,17 +22,17 @@ pub(crate) const REQUEST_FIELD: &str = "verb-text";
 /// The most fields of a message that are named beside its actions.
 const FIELDS_MAX: usize = 6;
 
-/// The actions on the selection of a pane, followed by the button `last`. `is_typing` says whether
-/// letters go to the field of the selected node.
+/// The actions on the selection of a pane, followed by the button `last`. Letters go to the field
+/// of the node `typing_for`.
 pub(crate) fn view(
     pane: &Pane,
-    is_typing: bool,
+    typing_for: Option<ActorId>,
     last: Html,
     intent: &Callback<Intent>,
 ) -> Option<Html> {
     let actions = &pane.data.actions;
     let buttons = match pane.selection.as_ref()? {
-        Selection::Actor(_) => of_node(pane, is_typing, intent),
+        Selection::Actor(_) => of_node(pane, typing_for, intent),
         Selection::Link(..) => quick_actions(actions, &["cut", "slow"], intent),
         Selection::Packet(_) => html! {
             <>
@@ -82,7 +83,7 @@ fn message(inspection: &Inspection) -> Html {
     }
 }
 
-fn of_node(pane: &Pane, is_typing: bool, intent: &Callback<Intent>) -> Html {
+fn of_node(pane: &Pane, typing_for: Option<ActorId>, intent: &Callback<Intent>) -> Html {
     let (actions, verbs) = (&pane.data.actions, &pane.data.verbs);
     let queue = pane.data.layout.tree.as_ref().and_then(|_| candidate_button(pane, intent));
     let is_candidate = queue.is_some() && is_candidate(pane);
@@ -106,7 +107,7 @@ fn of_node(pane: &Pane, is_typing: bool, intent: &Callback<Intent>) -> Html {
     let has_verbs = !is_candidate || pane.run.simulation.playground().is_some();
     let lit = if let Some(Act::Press(_, label)) = pane.lit { Some(label) } else { None };
     // A field invites typing, so it is not shown while letters are shortcuts, of which X crashes.
-    let field = match (is_typing, is_client) {
+    let field = match (typing_for == pane.selected_actor(), is_client) {
         (true, _) => Field::Shown,
         (false, true) => Field::ShownOnFocus,
         (false, false) => Field::Absent,
@@ -173,13 +174,14 @@ fn VerbForm(VerbFormProps { verbs, field, lit, intent }: &VerbFormProps) -> Html
             </button>
         }
     };
+    let fold = (*field == Field::ShownOnFocus).then_some("is-folded");
     let oninput = move |event: InputEvent| typed.set(Some(events::input_value(&event)));
     html! {
         <form class="verb-form" {onsubmit}>
             if let Some(example) = verbs.example.filter(|_| *field != Field::Absent) {
                 <input
                     id={REQUEST_FIELD}
-                    class={classes!("field", (*field == Field::ShownOnFocus).then_some("is-folded"))}
+                    class={classes!("field", fold)}
                     aria-label={format!("What to send, such as {example}")}
                     autocomplete="off"
                     autocapitalize="off"

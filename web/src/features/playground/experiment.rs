@@ -52,7 +52,9 @@ impl Experiment {
                     }
                     { format!("{} {}", self.data.task, self.data.question) }
                 </p>
-                <button type="button" {id} {class} {title} onclick={send(pressed)}>{ label }</button>
+                <button type="button" {id} {class} {title} onclick={send(pressed)}>
+                    { label }
+                </button>
             </div>
         }
     }

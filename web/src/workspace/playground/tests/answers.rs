@@ -9,6 +9,9 @@ use view_model::{LaneValue, Topic};
 use self::evidence::Evidence;
 use super::experiments::all;
 
+/// The id of an experiment, and the assertions of what its answer says.
+type Check = (&'static str, fn(&mut Evidence));
+
 /// The most characters that fit the large line in its full size.
 const ANSWER_LENGTH_MAX: usize = 88;
 
@@ -24,12 +27,11 @@ fn each_asks_one_question_and_answers_in_one_line() {
 
 /// Links have these ids. So the checks are listed here, and one without an experiment fails too.
 #[track_caller]
-fn check_all(system: &str, checks: &[(&str, fn(&mut Evidence))]) {
+fn check_all(system: &str, checks: &[Check]) {
     let experiments = all().filter(|(name, _)| *name == system);
     let ids: Vec<&str> = experiments.map(|(_, experiment)| experiment.id).collect();
     assert_eq!(ids, checks.iter().map(|(id, _)| *id).collect::<Vec<_>>());
     for (id, check) in checks {
-        println!("{system}/{id}");
         check(&mut Evidence::at_answer(system, id));
     }
 }

@@ -39,7 +39,7 @@ impl Evidence {
     pub(super) fn at_answer(system: &str, id: &str) -> Self {
         let mut visitor = Visitor::new(&format!("{system}&try={id}"), 0.0);
         let seconds = visitor.watch_show();
-        assert!(seconds <= SHOW_S_MAX, "{seconds} s");
+        assert!(seconds <= SHOW_S_MAX, "{id}: {seconds} s");
         let page = &visitor.user.0;
         let experiment = page.pane().answered.unwrap();
         assert_eq!(experiment.id, id);
