@@ -1,7 +1,7 @@
 //! The free run of the playground. `web/src/workspace/playground/tests/answers.rs` checks its answers.
 
 use system_api::Act::{Crash, Press};
-use system_api::Cue::{Answered, Leads, Then};
+use system_api::Cue::{AfterMs, Answered, Leads, Then};
 use system_api::{Experiment, Playground, Switch};
 
 pub(crate) const PLAYGROUND: Playground = Playground {
@@ -48,8 +48,8 @@ const EXPERIMENTS: &[Experiment] = &[
         question: "Do the backups follow a lying primary?",
         settings: &[],
         steps: &[(Then, Press("s1", "Lie")), (Then, Press("c1", "Write"))],
-        moment: Answered("c1"),
-        answer: "No. They refused the wrong digest from s1, and made s2 the primary for the write.",
+        moment: AfterMs(35),
+        answer: "No. s2, s3 and s4 ignore the proposal from s1, because its digest matches no request.",
     },
     Experiment {
         id: "two-liars",

@@ -22,7 +22,7 @@ const EXPERIMENTS: &[Experiment] = &[
         settings: &[],
         steps: &[(Then, Press("i1", "Deregister"))],
         moment: AfterMs(18_639),
-        answer: "Only with their next list: c1 after 14 s, and c2 after 19 s. r1 dropped i1 at once.",
+        answer: "With their next list: c1 after 14 s, c2 after 19 s. i1 drains, so no call has failed.",
     },
     Experiment {
         id: "instance-crash",

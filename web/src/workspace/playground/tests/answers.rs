@@ -282,6 +282,7 @@ fn pbft() {
             }),
             ("lying-primary", |run| {
                 assert_eq!(run.who("refused-proposal", json!({"node": "s1"})), ["s2", "s3", "s4"]);
+                run.play_on(2_000);
                 assert!(run.who("accepted", json!({"view": 0})).is_empty());
                 assert_eq!(run.who("proposed", json!({"view": 1})), ["s2"]);
                 assert_eq!((run.requests(), run.is_violated()), ((1, 0), false));
@@ -345,6 +346,7 @@ fn registry() {
             ("deregister", |run| {
                 assert_eq!(dropped_s(run), [14, 19]);
                 assert!((0..50).contains(&run.last_ms("r1", "removed", json!({"instance": "i1"}))));
+                assert!(run.who("failed", json!({})).is_empty());
             }),
             ("instance-crash", |run| {
                 assert_eq!(dropped_s(run), [44, 49]);
