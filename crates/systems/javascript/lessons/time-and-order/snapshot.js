@@ -74,11 +74,11 @@ function onMarker(node, from, id) {
 }
 
 /** @param {Snapshot} part */
-function progress({ balance, channels, waiting }) {
-  const amounts = [balance, ...Object.values(channels).flat()];
+function progress({ channels, waiting }) {
+  const amounts = Object.values(channels).flat();
   return waiting.length > 0
     ? `waits for ${waiting.join(", ")}`
-    : `done: ${amounts.join(" + ")}`;
+    : `done: ${amounts.join(" + ") || 0} in flight`;
 }
 
 /** @type {(node: SynodNode, from: string, amount: number) => void} */
