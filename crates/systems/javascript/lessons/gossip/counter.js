@@ -69,6 +69,6 @@ function save(node) {
 /** @param {SynodNode} node */
 function report(node) {
   node.showValue(value());
-  node.show({ entries: Object.values(counts), sum: value() });
+  node.show({ entries: Object.values(counts).join(", ") });
   return { value: value(), counts };
 }

@@ -113,11 +113,9 @@ function save(node) {
 
 /** @param {SynodNode} node */
 function report(node) {
-  const live = [...added].filter((e) => !removed.has(e));
-  const tags = live.map(tagOf).sort();
-  node.showValue(tags[tags.length - 1] ?? "none");
+  node.showValue(value().join(" ") || "none");
   node.show({
-    [value().join(" ") || "cart"]: tags.join(" ") || "empty",
+    tags: [...added].map(tagOf).sort().join(" ") || null,
     tombstone: [...removed].map(tagOf).join(" ") || null,
   });
   return { value: value() };
