@@ -62,6 +62,8 @@ pub struct Theme {
     pub on_term: &'static str,
     /// The colours that terms cycle through.
     pub terms: [&'static str; Tone::COLOURS],
+    /// The same colours for thin lines, which need more contrast to the paper.
+    pub term_lines: [&'static str; Tone::COLOURS],
     /// The same colours outside the spotlight.
     pub pale_terms: [&'static str; Tone::COLOURS],
     /// The halo of a subject that has no colour of its own, and the fill of a warning.
@@ -75,6 +77,10 @@ pub struct Theme {
 const TERMS: [&str; Tone::COLOURS] = [
     "#56B4E9", "#E69F00", "#009E73", "#CC79A7", "#F0E442", "#D55E00", "#A78BFA", "#A6D854",
     "#C9A27E", "#FF9EB5", "#5FD0C5", "#E59BF0",
+];
+const DARK_TERMS: [&str; Tone::COLOURS] = [
+    "#2B8CC4", "#B57A00", "#009E73", "#BC5F93", "#9A8F00", "#D55E00", "#8B6BE8", "#6A9A1F",
+    "#A67B52", "#DB5F80", "#1F9A8F", "#BB5FCB",
 ];
 const PALE_TERMS: [&str; Tone::COLOURS] = [
     "#d7ebf3", "#f6e6c0", "#c4e6d9", "#f1dee5", "#f9f5ce", "#f3d8c0", "#e9e2f7", "#e8f3d2",
@@ -99,6 +105,7 @@ impl Theme {
         bad: "#b3261e",
         on_term: "#15181d",
         terms: TERMS,
+        term_lines: DARK_TERMS,
         pale_terms: PALE_TERMS,
         plain_halo: PLAIN_HALO,
         washes: ["#e8eff7", "#e3f2ec", "#fbeedd"],
@@ -121,6 +128,7 @@ impl Theme {
         bad: "#ff8a80",
         on_term: "#15181d",
         terms: TERMS,
+        term_lines: TERMS,
         pale_terms: [
             "#1f3647", "#3f3214", "#0c322d", "#392938", "#414122", "#3b2414", "#312d4a", "#313e26",
             "#39322f", "#45323b", "#213d3f", "#3f3148",
@@ -146,6 +154,7 @@ impl Theme {
         bad: "#a3130c",
         on_term: "#15181d",
         terms: TERMS,
+        term_lines: DARK_TERMS,
         pale_terms: PALE_TERMS,
         plain_halo: PLAIN_HALO,
         washes: ["#dbe8f7", "#d9f0e6", "#ffe7c7"],
@@ -180,6 +189,16 @@ impl Theme {
             Tone::Term(0) | Tone::Plain => self.soft,
             Tone::Warning => self.warn,
             Tone::Term(_) | Tone::Value(_) | Tone::Good | Tone::Bad => self.fill(tone),
+        }
+    }
+
+    /// The colour of a thin arrow of this tone.
+    pub fn arrow(&self, tone: Tone) -> &'static str {
+        match tone {
+            Tone::Term(1..) | Tone::Value(_) => self.term_lines[tone.colour().unwrap_or(0)],
+            Tone::Term(0) | Tone::Plain | Tone::Warning | Tone::Good | Tone::Bad => {
+                self.stroke(tone)
+            }
         }
     }
 

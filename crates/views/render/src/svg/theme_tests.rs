@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use scene::Tone;
+
 use super::Theme;
 
 const TOKENS: &str = include_str!("../../../../../web/style/tokens.css");
@@ -41,6 +43,7 @@ fn themes_match_the_style_sheet() {
             terms,
             plain_halo,
             washes,
+            term_lines: _,
             pale_terms: _,
             scale: _,
         } = theme;
@@ -65,6 +68,26 @@ fn themes_match_the_style_sheet() {
         let washes = ["--now", "--good-wash", "--warn-wash"].into_iter().zip(washes);
         for (token, colour) in colours.into_iter().chain(terms).chain(washes) {
             assert_eq!(colour.to_lowercase(), page[token], "{token} of {selector}");
+        }
+    }
+}
+
+/// As WCAG defines it.
+fn luminance(colour: &str) -> f64 {
+    let channel = |at: usize| {
+        let value = f64::from(u8::from_str_radix(&colour[at..at + 2], 16).unwrap()) / 255.0;
+        if value <= 0.040_45 { value / 12.92 } else { ((value + 0.055) / 1.055).powf(2.4) }
+    };
+    0.2126 * channel(1) + 0.7152 * channel(3) + 0.0722 * channel(5)
+}
+
+#[test]
+fn every_term_is_visible_as_an_arrow() {
+    for theme in [Theme::LIGHT, Theme::DARK, Theme::PROJECTOR] {
+        for term in 0..=Tone::COLOURS as u64 {
+            let colour = theme.arrow(Tone::Term(term));
+            let [line, paper] = [colour, theme.paper].map(|colour| luminance(colour) + 0.05);
+            assert!(3.0 <= line.max(paper) / line.min(paper), "{colour} on {}", theme.paper);
         }
     }
 }
