@@ -25,7 +25,8 @@ pub(crate) fn of(note: &Note) -> Option<Milestone> {
         Note::Prepared { proposal, .. } => {
             phase(proposal, "prepared", Tone::Plain).supporting("number", proposal.number.0)
         }
-        Note::Committed { proposal, signers } => {
+        // A replica that skips the commit phase has no signers, and has only prepared.
+        Note::Committed { proposal, signers } if !signers.is_empty() => {
             let committed = phase(proposal, "committed", digest_tone(proposal.digest));
             committed.deciding("number", proposal.number.0, *signers)
         }
