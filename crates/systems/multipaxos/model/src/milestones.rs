@@ -8,7 +8,7 @@ use sim::World;
 use system_api::Cluster;
 use view_model::Milestone;
 
-use crate::node_view::lease;
+use crate::node_view::{granted_lease, lease};
 use crate::notes::{short, tone};
 use crate::system::server;
 
@@ -42,8 +42,13 @@ pub(crate) fn of(node: NodeId, note: &Note) -> Option<Milestone> {
 
 /// A lease, with the drift of the clock that counts it down.
 pub(crate) fn lasting(world: &World<Cluster>, node: NodeId) -> Option<Milestone> {
-    let (line, _) = lease(world, node, server(world, node)?)?;
-    let clock = match world.host(node)?.clocks.drift_ppm {
+    let (host, server) = (world.host(node)?, server(world, node)?);
+    // A paused server takes no step at which the bar could end when its lease does.
+    if host.paused {
+        return None;
+    }
+    let (line, _) = lease(world, node, server).or_else(|| granted_lease(world, node, server))?;
+    let clock = match host.clocks.drift_ppm {
         ..0 => ", slow clock",
         0 => "",
         1.. => ", fast clock",

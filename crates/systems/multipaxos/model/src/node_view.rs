@@ -89,7 +89,18 @@ pub(crate) fn lease(
         let gauge = lease_gauge(world, node, config.usable(), until)?;
         return Some((StateLine::strong("holds a lease", Tone::Good), gauge));
     }
-    let grant = server.grant().filter(|_| server.role().ballot().is_none())?;
+    // A node has room for one line, and that of a proposer is its ballot.
+    granted_lease(world, node, server).filter(|_| server.role().ballot().is_none())
+}
+
+/// The lease of another server that this one honours.
+pub(crate) fn granted_lease(
+    world: &World<Cluster>,
+    node: NodeId,
+    server: &Server,
+) -> Option<(StateLine, Gauge)> {
+    let config = core_config(world.config()).lease?;
+    let grant = server.grant()?;
     let holder = world.display_name(grant.holder.filter(|holder| *holder != node)?);
     let gauge = lease_gauge(world, node, config.length, grant.until)?;
     Some((StateLine::plain(format!("lease for {holder}")), gauge))
