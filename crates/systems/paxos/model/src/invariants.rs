@@ -198,10 +198,14 @@ impl History {
         !self.proposed.is_empty()
     }
 
-    /// Whether this acceptor has accepted a proposal that is chosen.
+    /// Whether this acceptor has accepted a proposal that is chosen. Of two chosen values only the
+    /// later one counts, because a single outline around both would pass for one quorum.
     pub(crate) fn has_chosen(&self, acceptor: NodeId, config: &Config) -> bool {
-        self.accepted.values().any(|acceptors| {
-            config.acceptances_needed() <= acceptors.count() && acceptors.contains(acceptor)
+        let Some(latest) = self.chosen.values().max() else { return false };
+        self.accepted.iter().any(|(proposal, acceptors)| {
+            proposal.value == latest.value
+                && config.acceptances_needed() <= acceptors.count()
+                && acceptors.contains(acceptor)
         })
     }
 
