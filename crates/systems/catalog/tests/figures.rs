@@ -4,9 +4,9 @@ use playback::{OpensAt, Simulation};
 use render::layout::Anchor;
 use render::measure::{FIGURE_SIZE, width};
 use render::svg::Theme;
-use run_format::{Action, Arrangement, Detail};
-use scene::{Rect, Window};
-use sequence_diagram::{Diagram, Drawing, Heartbeats, Item, Target, View, draw};
+use run_format::{Action, Arrangement, Detail, Overlay};
+use scene::{ActorId, Point, Prominence, Rect, Subject, Window};
+use sequence_diagram::{Arrow, Diagram, Drawing, Heartbeats, Item, Target, View, draw};
 use synod_catalog::decks::Runs;
 use synod_catalog::decks::stops::Walk;
 use view_model::StepInput;
@@ -34,20 +34,7 @@ impl Figure {
     }
 
     fn labels(&self, size: (f64, f64)) -> Vec<(String, Rect)> {
-        let drawing = self.draw(size);
-        let scale = drawing.text_scale;
-        let label = |item| {
-            let Item::Text { at, anchor, face, text, .. } = item else { return None };
-            assert!(FIGURE_SIZE <= face.size(), "{text}");
-            let (width, height) = (width(&text, face) * scale, face.size() * scale);
-            let left = match anchor {
-                Anchor::Start => at.x,
-                Anchor::Middle => at.x - width / 2.0,
-                Anchor::End => at.x - width,
-            };
-            Some((text, Rect::new(left, at.y - 0.8 * height, width, height)))
-        };
-        drawing.items.into_iter().filter_map(label).collect()
+        labels(&self.draw(size))
     }
 
     fn count(&self, text: &str) -> usize {
@@ -62,6 +49,117 @@ impl Figure {
             let mut states = honest.filter_map(|lane| lane.state.as_ref()).chain(&step.milestones);
             states.any(|state| labels.iter().any(|(text, _)| *text == state.text))
         })
+    }
+
+    /// Each arrow that is drawn, with its ends.
+    fn arrows(&self, drawing: &Drawing) -> Vec<(&Arrow, (Point, Point))> {
+        let arrows = drawing.hits.iter().filter_map(|hit| match hit.target {
+            Target::Arrow(index) => Some((&self.diagram.arrows[index], hit.ends)),
+            Target::Mark(_) => None,
+        });
+        arrows.collect()
+    }
+
+    /// Each head is the end of an arrow, on its receiver's row, and one in flight has its head too.
+    fn false_heads(&self, drawing: &Drawing) -> Vec<String> {
+        let mut flaws = Vec::new();
+        for (arrow, (_, end)) in self.arrows(drawing) {
+            let has_head = drawing.items.iter().any(
+                |item| matches!(item, Item::Polygon(corners, _) if corners[0].distance(end) < 0.01),
+            );
+            // A head ends at the edge of a box.
+            let is_on_row =
+                (end.y - row(drawing, arrow.message.to)).abs() <= 14.1 * drawing.text_scale;
+            if !arrow.is_lost() && (!is_on_row || (arrow.end.is_none() && !has_head)) {
+                flaws.push(format!("no head at the receiver: {}", arrow.text(&self.diagram)));
+            }
+        }
+        flaws
+    }
+
+    /// A label between the rows is nearest to its own arrow, and what a caption names has a label.
+    fn false_labels(&self, drawing: &Drawing) -> Vec<String> {
+        let (arrows, labels) = (self.arrows(drawing), labels(drawing));
+        let names = |text: &str, arrow: &Arrow| {
+            let tag = &arrow.message.view.tag;
+            text == tag.name()
+                || tag.starts_with(text.trim_end_matches('…')) && 2 * text.len() > tag.len()
+        };
+        let is_named = |arrow: &Arrow| {
+            let subject = Subject::Packet(arrow.message.id.clone());
+            self.view.spotlight.prominence(&subject) == Prominence::Highlighted
+        };
+        let rows: Vec<f64> = drawing
+            .subject_areas
+            .iter()
+            .filter(|(subject, _)| matches!(subject, Subject::Actor(_)))
+            .map(|(_, name)| name.centre().y)
+            .collect();
+        let mut flaws = Vec::new();
+        for (text, area) in &labels {
+            let centre = area.centre();
+            let is_between = rows[0] < centre.y
+                && centre.y < rows[rows.len() - 1]
+                && rows.iter().all(|y| 3.0 < (y - centre.y).abs());
+            let distance = |is_own: bool| {
+                let chosen = arrows.iter().filter(|(arrow, _)| names(text, arrow) == is_own);
+                let each = chosen.map(|(_, (from, to))| gap(area, *from, *to));
+                each.fold(f64::MAX, f64::min)
+            };
+            let is_message = arrows.iter().any(|(arrow, _)| names(text, arrow));
+            // The padding of a label, and the edges of boxes, move an arrow by a few pixels.
+            if is_between
+                && is_message
+                && distance(false) + 8.0 * drawing.text_scale < distance(true)
+            {
+                flaws.push(format!("“{text}” is nearer to another arrow"));
+            }
+        }
+        for (arrow, _) in arrows.iter().filter(|_| !self.view.hidden.contains(&Detail::Labels)) {
+            if is_named(arrow) && !labels.iter().any(|(text, _)| names(text, arrow)) {
+                flaws.push(format!("named, but without a label: {}", arrow.text(&self.diagram)));
+            }
+        }
+        flaws
+    }
+
+    /// Each state that holds has a bar, and they all end together.
+    fn false_bars(&self, drawing: &Drawing) -> Vec<String> {
+        let Some(now) = self.diagram.steps.last() else { return Vec::new() };
+        if self.view.overlay != Overlay::Plain || self.view.hidden.contains(&Detail::State) {
+            return Vec::new();
+        }
+        let bars = drawing.items.iter().filter_map(|item| {
+            let Item::Box { area, edge: Some(edge), .. } = item else { return None };
+            (edge.colour == Theme::LIGHT.soft && edge.dash < 1.0).then_some(area)
+        });
+        let front = bars.clone().map(Rect::right).fold(0.0, f64::max);
+        let mut flaws = Vec::new();
+        for lane in
+            self.diagram.lanes.iter().filter(|lane| self.view.filter.has_lane(Some(lane.node)))
+        {
+            let Some(state) = &now.lanes[usize::from(lane.node)].state else { continue };
+            let end = Point::new(front - 0.01, row(drawing, lane.node));
+            if !bars.clone().any(|bar| bar.inflated(0.1).contains(end)) {
+                flaws.push(format!("{} has no bar for “{}”", lane.id, state.text));
+            }
+        }
+        flaws
+    }
+
+    /// What the figure says that is not so, in any size.
+    fn falsehoods(&self) -> Vec<String> {
+        let mut flaws = Vec::new();
+        for size in SIZES.into_iter().filter(|_| self.view.overlay != Overlay::Operations) {
+            let drawing = self.draw(size);
+            let own = [
+                self.false_heads(&drawing),
+                self.false_labels(&drawing),
+                self.false_bars(&drawing),
+            ];
+            flaws.extend(own.concat().iter().map(|flaw| format!("{size:?}: {flaw}")));
+        }
+        flaws
     }
 
     fn flaws(&self) -> Vec<String> {
@@ -91,6 +189,37 @@ impl Figure {
     }
 }
 
+fn labels(drawing: &Drawing) -> Vec<(String, Rect)> {
+    let scale = drawing.text_scale;
+    let label = |item: &Item| {
+        let Item::Text { at, anchor, face, text, .. } = item else { return None };
+        assert!(FIGURE_SIZE <= face.size(), "{text}");
+        let (width, height) = (width(text, *face) * scale, face.size() * scale);
+        let left = match anchor {
+            Anchor::Start => at.x,
+            Anchor::Middle => at.x - width / 2.0,
+            Anchor::End => at.x - width,
+        };
+        Some((text.clone(), Rect::new(left, at.y - 0.8 * height, width, height)))
+    };
+    drawing.items.iter().filter_map(label).collect()
+}
+
+/// The y of a node's row.
+fn row(drawing: &Drawing, node: ActorId) -> f64 {
+    let name = drawing.subject_areas.iter().find(|(subject, _)| *subject == Subject::Actor(node));
+    name.unwrap().1.centre().y
+}
+
+/// The distance between a label and an arrow, to a hundredth of the arrow's length.
+fn gap(label: &Rect, from: Point, to: Point) -> f64 {
+    if label.crosses(from, to) {
+        return 0.0;
+    }
+    let points = (0..=100).map(|percent| from.lerp(to, f64::from(percent) / 100.0));
+    points.map(|point| label.distance(point)).fold(f64::MAX, f64::min)
+}
+
 fn stops(runs: &Runs) -> Vec<Figure> {
     let mut walk = Walk::open(runs).unwrap();
     std::iter::from_fn(|| walk.next_stop().map(|_| Figure::of(&mut walk.first))).collect()
@@ -107,17 +236,21 @@ fn stops_of(deck: &str, id: &str) -> Vec<Figure> {
 
 #[test]
 #[ignore = "slow: plays the lessons"]
-fn lessons_are_legible_at_every_stop() {
+fn lessons_are_legible_and_true_at_every_stop() {
     let (mut flaws, mut count) = (Vec::new(), 0);
     for slide in course().iter().flat_map(|lesson| lesson.deck().slides) {
         let Some(runs) = Runs::of(&slide).unwrap() else { continue };
         let mut views = runs.first.script.iter().filter_map(Action::view).chain(slide.view);
         if views.any(|view| view != Arrangement::Cluster) {
-            for (number, figure) in (1..).zip(stops(&runs)) {
-                flaws.extend(
-                    figure.flaws().iter().map(|flaw| format!("{} {number}: {flaw}", slide.id)),
-                );
-                count += 1;
+            let (mut walk, mut number) = (Walk::open(&runs).unwrap(), 0);
+            while walk.next_stop().is_some() {
+                number += 1;
+                for simulation in std::iter::once(&mut walk.first).chain(&mut walk.second) {
+                    let figure = Figure::of(simulation);
+                    let own = [figure.flaws(), figure.falsehoods()].concat();
+                    flaws.extend(own.iter().map(|flaw| format!("{} {number}: {flaw}", slide.id)));
+                    count += 1;
+                }
             }
         }
     }
@@ -255,4 +388,101 @@ fn fresh_start_keeps_only_the_bars() {
     assert!(has(&figure, "holds a lease, slow clock") && !has(&figure, "elected"));
     figure.view.fresh_start_us = 0;
     assert!(has(&figure, "elected"));
+}
+
+#[test]
+fn replica_without_a_commit_phase_has_only_prepared() {
+    let figure = stops_of("pbft", "without-commit").swap_remove(0);
+    let counts = ["A prepared", "A committed", "executed A as #1"].map(|text| figure.count(text));
+    assert_eq!(counts, [1, 0, 1]);
+}
+
+#[test]
+fn quorum_does_not_span_two_values() {
+    let mut walk = Walk::open(&runs_of("paxos", "acceptor-forgets")).unwrap();
+    while walk.next_stop().is_some() {}
+    let actors = walk.frame().scene.actors;
+    let quorum = actors.iter().filter(|actor| actor.in_quorum).map(|actor| &actor.name);
+    assert_eq!(quorum.collect::<Vec<_>>(), ["a2", "a3"]);
+}
+
+#[test]
+fn states_outlast_a_pause_and_a_ballot() {
+    for (deck, slide, stop, node, text) in [
+        ("redis", "paused-holder", 3, "c1", "holds the lock"),
+        ("multipaxos", "lease-read", 4, "s2", "lease for s1"),
+    ] {
+        let figure = stops_of(deck, slide).swap_remove(stop);
+        let lane = figure.diagram.lanes.iter().find(|lane| lane.id == node).unwrap();
+        let now = &figure.diagram.steps.last().unwrap().lanes[usize::from(lane.node)];
+        assert_eq!(now.state.as_ref().map(|state| state.text.as_str()), Some(text));
+        assert_eq!(figure.false_bars(&figure.draw(SIZES[0])), [""; 0]);
+    }
+}
+
+#[test]
+fn pbft_has_five_headings_in_every_size() {
+    let mut sim = Sim::open(&scripted("system = 'pbft'\n[config]\nthink = 'off'", &[]));
+    sim.run_for(10 * MS);
+    sim.intervene("c1 put x 7");
+    sim.run_for(400 * MS);
+    for figure in [stops_of("pbft", "three-phases").pop().unwrap(), Figure::of(&mut sim.0)] {
+        for size in SIZES.into_iter().chain([(560.0, 400.0), (620.0, 400.0)]) {
+            let drawing = figure.draw(size);
+            let top = row(&drawing, figure.diagram.lanes[0].node);
+            let labels = labels(&drawing);
+            let headings = labels.iter().filter(|(_, area)| area.bottom() < top);
+            let names: Vec<_> = headings.filter_map(|(text, _)| text.split(' ').next()).collect();
+            assert_eq!(names, ["REQUEST", "PRE-PREPARE", "PREPARE", "COMMIT", "REPLY"], "{size:?}");
+        }
+    }
+}
+
+#[test]
+fn calls_that_succeed_again_are_folded() {
+    let mut sim = Sim::open(&scripted("system = 'registry'", &[]));
+    sim.run_for(10_000 * MS);
+    sim.intervene("crash i1");
+    sim.run_for(10_000 * MS);
+    let mut figure = Figure::of(&mut sim.0);
+    let successes = |figure: &Figure| {
+        let arrows = figure.arrows(&figure.draw((40_000.0, 400.0)));
+        arrows.iter().filter(|(arrow, _)| arrow.label() == "200 OK").count()
+    };
+    let folded = successes(&figure);
+    figure.view.filter.heartbeats = Heartbeats::Shown;
+    // One for each of two callers, before the crash and after it.
+    assert!((1..=4).contains(&folded) && 3 * folded < successes(&figure), "{folded}");
+}
+
+#[test]
+fn partition_is_a_wall_and_a_cut_link_is_none() {
+    // The row of s1 is between those of c1 and s2.
+    for (command, walls) in [("partition s1", 2), ("cut s1 s2", 0)] {
+        let mut sim = Sim::open(&scripted("system = 'raft'\n[config]\nthink = 'off'", &[]));
+        sim.run_for(MS);
+        sim.intervene(command);
+        sim.run_for(400 * MS);
+        let items = Figure::of(&mut sim.0).draw(SIZES[1]).items;
+        let is_wall = |item: &&Item| {
+            matches!(item, Item::Line(from, to, pen)
+                if pen.colour == Theme::LIGHT.warn && (from.y - to.y).abs() < 0.01)
+        };
+        assert_eq!(items.iter().filter(is_wall).count(), walls, "{command}");
+    }
+}
+
+#[test]
+fn skipped_time_measures_the_timeout() {
+    let figure = stops_of("pbft", "silent-primary").pop().unwrap();
+    // The client's timer, and then that of the backups.
+    assert_eq!(["100 ms timeout", "200 ms timeout"].map(|text| figure.count(text)), [1, 1]);
+}
+
+#[test]
+fn crowded_calls_keep_their_labels() {
+    let labels = stops_of("redis", "fenced-write")[0].labels(SIZES[0]);
+    for command in ["SET", "INCR"] {
+        assert!(labels.iter().any(|(text, _)| text.starts_with(command)), "{labels:?}");
+    }
 }

@@ -14,6 +14,7 @@ mod states;
 #[cfg(test)]
 mod tests;
 mod time;
+mod wave_labels;
 mod waves;
 
 use std::collections::BTreeSet;
@@ -29,7 +30,7 @@ use sim::{Fault, fault_syntax};
 use view_model::{ActionStatus, Frame};
 
 use crate::axis::{Axis, Scale, ratio};
-use crate::diagram::{Diagram, SpanKind};
+use crate::diagram::{Diagram, MarkShape, SpanKind};
 use crate::drawing::{Drawing, Item, Pen, Target};
 use crate::figure::spacing::{Density, Spacing};
 use crate::figure::{Chip, Figure};
@@ -52,12 +53,16 @@ const BOTTOM: f64 = 23.0;
 const STRETCH_MAX: f64 = 3.0;
 /// A figure whose end is unknown is stretched as if it were at least this long.
 const OPEN_LENGTH: f64 = 720.0;
+const OPEN_SKETCH_LENGTH: f64 = 320.0;
 /// The most that a figure with room to spare is enlarged, type and all.
 const GROWTH_MAX: f64 = 1.5;
 /// The distance that its rows need: for a chip, and for a label between two chips.
 const ROOMY_PITCH: f64 = 58.0;
 /// The room that a scrolling figure keeps after the playhead.
 const LEAD: f64 = 70.0;
+/// The room that one round of phases needs with its headings on one line, and with its chips.
+const PHASES_WIDTH: f64 = 760.0;
+const CHIPS_WIDTH: f64 = 540.0;
 
 /// Whom a diagram is for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -253,7 +258,7 @@ pub(crate) fn natural_size(diagram: &Diagram, view: &View) -> (f64, f64) {
     let lanes = diagram.lanes.iter().filter(|it| view.filter.has_lane(Some(it.node)));
     let height = lanes.map(|_| 72.0).sum::<f64>() + TOP + BOTTOM;
     let length = if view.is_spaced() {
-        Spacing::new(&Figure::new(diagram, view), view, Density::Roomy).length()
+        Spacing::new(&Figure::new(diagram, view), view).length()
     } else {
         view.axis(diagram).length() * unit_min(diagram)
     };
@@ -286,11 +291,14 @@ struct Painter<'a> {
 /// Lays the diagram out.
 pub fn draw(diagram: &Diagram, view: &View, theme: &Theme) -> Drawing {
     let has_figure = view.level == Level::Figure && view.overlay != Overlay::Operations;
-    let figure = has_figure.then(|| Figure::new(diagram, view));
+    let mut figure = has_figure.then(|| Figure::new(diagram, view));
     let growth = figure.as_ref().map_or(1.0, |figure| growth(figure, diagram, view));
     let size = (view.size.0 / growth, view.size.1 / growth);
     let reduced = View { size, pan: view.pan / growth, ..view.clone() };
-    let mut drawing = paint(diagram, figure.as_ref(), &reduced, theme);
+    let room = size.0 - left(diagram, view) - RIGHT;
+    let spaced = figure.as_mut().filter(|_| view.is_spaced());
+    let spacing = spaced.map(|figure| fit(figure, diagram, &reduced, room));
+    let mut drawing = paint(diagram, figure.as_ref(), spacing.as_ref(), &reduced, theme);
     drawing.enlarge(growth);
     Drawing { size: view.size, ..drawing }
 }
@@ -302,22 +310,30 @@ fn growth(figure: &Figure<'_>, diagram: &Diagram, view: &View) -> f64 {
         return 1.0;
     }
     // The spare pixel keeps rounding from making the story too long for its labels.
-    let length = Spacing::new(figure, view, Density::Roomy).length() + 1.0;
+    let length = Spacing::new(figure, view).length() + 1.0;
     let width = left(diagram, view) + length + RIGHT;
     let height = TOP + to_f64(figure.rows.len()) * ROOMY_PITCH + BOTTOM;
     clamp((view.size.0 / width).min(view.size.1 / height), 1.0, GROWTH_MAX)
 }
 
-fn paint(diagram: &Diagram, figure: Option<&Figure<'_>>, view: &View, theme: &Theme) -> Drawing {
+fn paint(
+    diagram: &Diagram,
+    figure: Option<&Figure<'_>>,
+    spacing: Option<&Spacing>,
+    view: &View,
+    theme: &Theme,
+) -> Drawing {
     let left = left(diagram, view);
-    let (full_width, full_height) = (view.size.0 - left - RIGHT, view.size.1 - TOP - BOTTOM);
-    let area = Rect::new(left, TOP, full_width.max(1.0), full_height.max(1.0));
-    let spaced = figure.filter(|_| view.is_spaced());
-    let spacing = spaced.map(|figure| spacing(figure, diagram, view, area.width));
-    let (axis, unit, front) = match (&spacing, figure) {
-        (Some(spacing), _) => spaced_axis(spacing, diagram, view, area.width),
+    let is_staggered = figure.is_some_and(|figure| Density::Staggered <= figure.density);
+    let top = if is_staggered { TOP + states::LINE } else { TOP };
+    let (full_width, full_height) = (view.size.0 - left - RIGHT, view.size.1 - top - BOTTOM);
+    let area = Rect::new(left, top, full_width.max(1.0), full_height.max(1.0));
+    let (axis, unit, front) = match (spacing, figure) {
+        (Some(spacing), Some(figure)) => {
+            spaced_axis(spacing, figure.density, diagram, view, area.width)
+        }
         (None, Some(_)) => timed_axis(diagram, view, area.width, LEAD),
-        (None, None) => timed_axis(diagram, view, area.width, 0.0),
+        (_, None) => timed_axis(diagram, view, area.width, 0.0),
     };
     let hidden_left = (front - area.width - view.pan).max(0.0);
     let mut painter = Painter {
@@ -325,7 +341,7 @@ fn paint(diagram: &Diagram, figure: Option<&Figure<'_>>, view: &View, theme: &Th
         view,
         theme,
         axis,
-        spacing: spacing.as_ref(),
+        spacing,
         chips: figure.map_or(&[], |figure| &figure.chips),
         origin: area.x - hidden_left,
         unit,
@@ -360,14 +376,32 @@ fn lanes(diagram: &Diagram, view: &View) -> Vec<ActorId> {
     lanes.filter(has_content).collect()
 }
 
-/// A story that is too long for its room does without some labels of messages.
-fn spacing(figure: &Figure<'_>, diagram: &Diagram, view: &View, room: f64) -> Spacing {
-    let roomy = Spacing::new(figure, view, Density::Roomy);
-    if diagram.story.is_some() && room < roomy.length() {
-        Spacing::new(figure, view, Density::Compact)
+/// Condenses a figure that is too long for its room, and spaces it.
+fn fit(figure: &mut Figure<'_>, diagram: &Diagram, view: &View, room: f64) -> Spacing {
+    // A violation is in the words on the rows, most of which a sketch leaves out.
+    let has_violation = figure.story.marks.iter().any(|mark| mark.shape == MarkShape::Violation);
+    let densest = if !figure.has_phases() {
+        Density::Compact
+    } else if room < CHIPS_WIDTH && !has_violation {
+        Density::Sketch
     } else {
-        roomy
+        Density::Staggered
+    };
+    // Without a known end only the room decides, or the layout would change as the run goes on.
+    if diagram.story.is_none() {
+        if Density::Compact < densest && room < PHASES_WIDTH {
+            figure.condense(densest, view);
+        }
+        return Spacing::new(figure, view);
     }
+    let mut spacing = Spacing::new(figure, view);
+    for density in [Density::Compact, Density::Staggered, Density::Sketch] {
+        if room < spacing.length() && density <= densest {
+            figure.condense(density, view);
+            spacing = Spacing::new(figure, view);
+        }
+    }
+    spacing
 }
 
 /// An axis, the width of its unit, and how many pixels of it must have come into view.
@@ -382,9 +416,16 @@ fn timed_axis(diagram: &Diagram, view: &View, room: f64, lead: f64) -> ScaledAxi
     (axis, unit, front)
 }
 
-fn spaced_axis(spacing: &Spacing, diagram: &Diagram, view: &View, room: f64) -> ScaledAxis {
+fn spaced_axis(
+    spacing: &Spacing,
+    density: Density,
+    diagram: &Diagram,
+    view: &View,
+    room: f64,
+) -> ScaledAxis {
     let length = spacing.length();
-    let expected = if diagram.story.is_some() { length } else { length.max(OPEN_LENGTH) };
+    let open_length = if density == Density::Sketch { OPEN_SKETCH_LENGTH } else { OPEN_LENGTH };
+    let expected = if diagram.story.is_some() { length } else { length.max(open_length) };
     let unit = clamp(room / expected, 1.0, STRETCH_MAX) * view.zoom;
     let now = spacing.x_after(diagram.last_step(), view.now_us);
     let front = (now + LEAD).max(spacing.reach(diagram.last_step())).min(length);

@@ -87,6 +87,10 @@ impl Pen {
     pub(crate) const fn dashed(self) -> Self {
         Self { dash: 4.0, ..self }
     }
+
+    pub(crate) const fn dotted(self) -> Self {
+        Self { dash: 2.8, ..self }
+    }
 }
 
 /// Something that can be selected.
@@ -179,15 +183,19 @@ impl Drawing {
         }
         let distance = |hit: &Hit| {
             let (from, to) = hit.ends;
-            let (dx, dy) = (to.x - from.x, to.y - from.y);
-            let along =
-                ((at.x - from.x) * dx + (at.y - from.y) * dy) / (dx * dx + dy * dy).max(1e-9);
             let bonus = if from == to { 5.0 } else { 0.0 };
-            at.distance(from.lerp(to, scene::clamp(along, 0.0, 1.0))) - bonus
+            distance_to_line(at, from, to) - bonus
         };
         let near = self.hits.iter().map(|hit| (distance(hit), hit.target));
         near.filter(|(it, _)| *it <= radius).min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, it)| it)
     }
+}
+
+/// The distance of a point from the straight line between two others.
+pub(crate) fn distance_to_line(at: Point, from: Point, to: Point) -> f64 {
+    let (dx, dy) = (to.x - from.x, to.y - from.y);
+    let along = ((at.x - from.x) * dx + (at.y - from.y) * dy) / (dx * dx + dy * dy).max(1e-9);
+    at.distance(from.lerp(to, scene::clamp(along, 0.0, 1.0)))
 }
 
 /// The drawing as an SVG document with this title.

@@ -1,6 +1,7 @@
 //! What a figure tells of a diagram: its rows, the states on them, its waves of messages and its
 //! quorums. It covers the whole story, also after the playhead, so that nothing moves later.
 
+mod calls;
 pub(crate) mod quorums;
 mod retries;
 pub(crate) mod spacing;
@@ -11,10 +12,11 @@ use std::rc::Rc;
 use playback::Simulation;
 use render::measure::{Face, fit, width};
 use run_format::{Detail, Overlay, SavedRun};
-use scene::{ActorId, Group, Lifecycle, Scene, Tone, Window};
+use scene::{ActorId, Group, Lifecycle, PacketKind, Scene, Tone, Window};
 use view_model::{LaneState, Milestone, StepRecord};
 
-use self::waves::Wave;
+use self::spacing::Density;
+use self::waves::{Place, Wave};
 use crate::diagram::{Diagram, Lane};
 use crate::draw::{Level, View, scripted_overlay};
 use crate::filter::Filter;
@@ -23,6 +25,8 @@ use crate::filter::Filter;
 const TEXT_WIDTH_MAX: f64 = 220.0;
 /// The space between a text and each side of its box.
 const PADDING: f64 = 6.0;
+/// The width of a chip without its text.
+const DOT: f64 = 12.0;
 
 pub(crate) struct Figure<'a> {
     pub(crate) story: &'a Diagram,
@@ -32,6 +36,7 @@ pub(crate) struct Figure<'a> {
     pub(crate) chips: Vec<Chip>,
     pub(crate) bars: Vec<Bar>,
     pub(crate) waves: Vec<Wave>,
+    pub(crate) density: Density,
 }
 
 /// A text in a box.
@@ -131,9 +136,49 @@ impl<'a> Figure<'a> {
         }
         // An overlay has bands of its own on the rows.
         bars.retain(|bar| bar.is_stopped || view.overlay == Overlay::Plain);
-        let mut figure = Self { story, rows: rows(&lanes), chips, bars, waves: Vec::new() };
-        figure.waves = waves::of(&figure, view);
+        let (rows, density) = (rows(&lanes), Density::Roomy);
+        let mut figure = Self { story, rows, chips, bars, waves: Vec::new(), density };
+        figure.waves = waves::of(&figure, view, &waves::folded(diagram, story, view));
         figure
+    }
+
+    /// Whether many nodes send at once, so that its columns tell the story.
+    pub(crate) fn has_phases(&self) -> bool {
+        let mut columns = self.waves.iter().filter(|wave| wave.place == Place::Heading);
+        columns.any(|wave| !wave.has_one_sender(self.story))
+    }
+
+    /// Whether a wave is a request to a node of another kind, such as a client's to a server.
+    pub(crate) fn is_call(&self, wave: &Wave) -> bool {
+        let message = &self.story.arrows[wave.flights[0].arrow].message;
+        message.view.kind == PacketKind::Request && self.kind(message.from) != self.kind(message.to)
+    }
+
+    fn kind(&self, node: ActorId) -> Option<(Option<usize>, Group)> {
+        self.story.lanes.iter().find(|lane| lane.node == node).map(Lane::kind)
+    }
+
+    /// Changes to a higher density.
+    pub(crate) fn condense(&mut self, density: Density, view: &View) {
+        self.density = density;
+        let at_top = |wave: &&mut Wave| matches!(wave.place, Place::Above | Place::Heading);
+        for (index, wave) in self.waves.iter_mut().filter(at_top).enumerate() {
+            wave.is_raised = Density::Staggered <= density && index % 2 == 1;
+            if density == Density::Sketch && !view.hidden.contains(&Detail::Labels) {
+                let tag = &self.story.arrows[wave.flights[0].arrow].message.view.tag;
+                wave.label = Label::new(tag.name(), wave.label.tone);
+            }
+        }
+    }
+
+    /// The least width of the column below a heading.
+    pub(crate) fn column_width(&self, wave: &Wave) -> f64 {
+        if self.density < Density::Staggered { wave.label.width } else { wave.label.width / 2.0 }
+    }
+
+    /// The room that a chip has on its row.
+    pub(crate) fn chip_width(&self, chip: &Chip) -> f64 {
+        if self.density == Density::Sketch { DOT } else { chip.label.width }
     }
 
     pub(crate) fn row(&self, node: ActorId) -> usize {
@@ -146,10 +191,11 @@ impl<'a> Figure<'a> {
     }
 
     /// How far the label of a bar reaches from its start, behind any chip there. None if it needs
-    /// no room, because that chip says the same, as “elected” does of a leader.
+    /// no room, because that chip says the same, as “elected” does of a leader, or gets none.
     pub(crate) fn label_reach(&self, bar: &Bar) -> Option<f64> {
         match self.chip(bar.from).filter(|chip| chip.node == bar.node) {
             None => Some(bar.label.width + 1.0),
+            Some(_) if self.density == Density::Sketch => None,
             Some(chip) if bar.is_role || chip.label.text.contains(&bar.label.text) => None,
             Some(chip) => Some(chip.label.width / 2.0 + bar.label.width + 2.0),
         }
@@ -187,30 +233,39 @@ fn chip(record: &StepRecord, lanes: &[&Lane], view: &View) -> Option<Chip> {
     Some(Chip { node: lane.node, step: record.step, label })
 }
 
+/// The states of a node, and then its stops. A paused node has both at once.
 fn bars(story: &Diagram, lane: &Lane, view: &View) -> Vec<Bar> {
     let node = usize::from(lane.node);
-    let is_same = |a: &Rc<StepRecord>, b: &Rc<StepRecord>| {
-        let (before, after) = (&a.lanes[node], &b.lanes[node]);
-        Rc::ptr_eq(&a.lanes, &b.lanes)
-            || (before.lifecycle, &before.state) == (after.lifecycle, &after.state)
-    };
-    let bar = |steps: &[Rc<StepRecord>]| {
-        let LaneState { lifecycle, state, .. } = &steps[0].lanes[node];
-        let label = match lifecycle {
-            Lifecycle::Up => Label::of_state(state.as_ref()?, lane, &view.hidden)?,
-            Lifecycle::Paused => Label::new("paused", Tone::Plain),
-            Lifecycle::Crashed => Label::new("down", Tone::Plain),
-            Lifecycle::Wiped => Label::new("disk lost", Tone::Plain),
+    let mut bars = Vec::new();
+    for is_stopped in [false, true] {
+        let is_same = |a: &Rc<StepRecord>, b: &Rc<StepRecord>| {
+            let (before, after) = (&a.lanes[node], &b.lanes[node]);
+            if is_stopped {
+                before.lifecycle == after.lifecycle
+            } else {
+                Rc::ptr_eq(&a.lanes, &b.lanes) || before.state == after.state
+            }
         };
-        let from = steps[0].step;
-        let next = story.step(from + steps.len() as u64);
-        if next.is_some_and(|next| next.at_us < view.start_us()) {
-            return None;
-        }
-        let to = next.map(|next| next.step);
-        let is_stopped = *lifecycle != Lifecycle::Up;
-        let is_role = state.as_ref().is_some_and(|state| state.epoch.is_some());
-        Some(Bar { node: lane.node, from, to, label, is_stopped, is_role })
-    };
-    story.steps.chunk_by(is_same).filter_map(bar).collect()
+        let bar = |steps: &[Rc<StepRecord>]| {
+            let LaneState { lifecycle, state, .. } = &steps[0].lanes[node];
+            let state = state.as_ref().filter(|_| !is_stopped);
+            let label = match lifecycle {
+                _ if !is_stopped => Label::of_state(state?, lane, &view.hidden)?,
+                Lifecycle::Up => return None,
+                Lifecycle::Paused => Label::new("paused", Tone::Plain),
+                Lifecycle::Crashed => Label::new("down", Tone::Plain),
+                Lifecycle::Wiped => Label::new("disk lost", Tone::Plain),
+            };
+            let from = steps[0].step;
+            let next = story.step(from + steps.len() as u64);
+            if next.is_some_and(|next| next.at_us < view.start_us()) {
+                return None;
+            }
+            let to = next.map(|next| next.step);
+            let is_role = state.is_some_and(|state| state.epoch.is_some());
+            Some(Bar { node: lane.node, from, to, label, is_stopped, is_role })
+        };
+        bars.extend(story.steps.chunk_by(is_same).filter_map(bar));
+    }
+    bars
 }

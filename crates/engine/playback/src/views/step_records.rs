@@ -439,11 +439,12 @@ fn lane(world: &World<Cluster>, node: NodeId, view: &NodeView) -> LaneState {
             is_strong: matches!(status.role, Role::Leader | Role::LeaderElect),
         })
     };
+    let has_memory = matches!(lifecycle, Lifecycle::Up | Lifecycle::Paused);
     LaneState {
         lifecycle,
-        state: if lifecycle == Lifecycle::Up { lasting_state(world, node, view) } else { None },
+        state: if has_memory { lasting_state(world, node, view) } else { None },
         is_byzantine: status.is_byzantine,
-        bar: held.or_else(role).filter(|_| matches!(lifecycle, Lifecycle::Up | Lifecycle::Paused)),
+        bar: held.or_else(role).filter(|_| has_memory),
     }
 }
 

@@ -12,6 +12,8 @@ use crate::drawing::{Hit, Item, Pen, Target};
 const LOST_AT: f64 = 0.2;
 /// A held message stays this share of the distance between two lanes from its sender's lane.
 const HELD_AT: f64 = 0.2;
+/// The length of an arrow's head.
+pub(super) const HEAD: f64 = 9.0;
 
 /// A visible arrow.
 pub(super) struct PlacedArrow<'a> {
@@ -21,6 +23,8 @@ pub(super) struct PlacedArrow<'a> {
     pub(super) to: Point,
     /// Where a message was sent that was held and then released, at `from`.
     pub(super) held_from: Option<Point>,
+    /// In a figure, where a message will arrive that has only come as far as `to`.
+    pub(super) destination: Option<Point>,
 }
 
 impl<'a> Painter<'a> {
@@ -39,7 +43,8 @@ impl<'a> Painter<'a> {
         }
         let receiver_y = self.y(message.to);
         let held_y = sent.y + (HELD_AT * self.pitch()).copysign(receiver_y - sent.y);
-        let mut placed = PlacedArrow { index, arrow, from: sent, to: sent, held_from: None };
+        let mut placed =
+            PlacedArrow { index, arrow, from: sent, to: sent, held_from: None, destination: None };
         if arrow.is_held() {
             return Some(PlacedArrow { to: Point::new(right, held_y), ..placed });
         }
@@ -67,7 +72,7 @@ impl<'a> Painter<'a> {
     }
 
     pub(super) fn arrows(&mut self, arrows: &[PlacedArrow<'_>]) {
-        for PlacedArrow { index, arrow, from, to, held_from } in arrows {
+        for PlacedArrow { index, arrow, from, to, held_from, .. } in arrows {
             let (from, to, target) = (*from, *to, Target::Arrow(*index));
             let is_heartbeat = arrow.message.is_heartbeat();
             let opacity =
@@ -114,11 +119,15 @@ impl<'a> Painter<'a> {
                 self.line(to.offset(-4.5, -down), to.offset(4.5, down), pen);
             }
         } else if 8.0 < from.distance(to) {
-            let (back, side) = (to.direction_to(from), to.direction_to(from).perpendicular());
-            let (base, half) = (to.advanced(back, 9.0), (1.6 * pen.width).max(3.6));
-            self.line(from, base, pen);
-            let head = vec![to, base.advanced(side, half), base.advanced(side, -half)];
-            self.drawing.items.push(Item::Polygon(head, pen));
+            self.line(from, to.advanced(to.direction_to(from), HEAD), pen);
+            self.head(from, to, pen);
         }
+    }
+
+    pub(super) fn head(&mut self, from: Point, to: Point, pen: Pen) {
+        let (back, side) = (to.direction_to(from), to.direction_to(from).perpendicular());
+        let (base, half) = (to.advanced(back, HEAD), (1.6 * pen.width).max(3.6));
+        let head = vec![to, base.advanced(side, half), base.advanced(side, -half)];
+        self.drawing.items.push(Item::Polygon(head, pen));
     }
 }

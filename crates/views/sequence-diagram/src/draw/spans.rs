@@ -72,7 +72,14 @@ impl Painter<'_> {
         let area = Rect::new(left, self.area.y, right - left, self.area.height);
         self.block(area, 0.0, Pen::fill(self.theme.warn, 0.06), None);
         for pair in self.lanes.clone().windows(2) {
-            if cuts.contains(&(pair[0], pair[1])) || cuts.contains(&(pair[1], pair[0])) {
+            let is_cut = |a, b| cuts.contains(&(a, b)) || cuts.contains(&(b, a));
+            // If a server reaches both, only a link is cut, and other messages pass between them.
+            let is_bridged = self.diagram.lanes.iter().any(|lane| {
+                lane.group == scene::Group::Server
+                    && self.lanes.contains(&lane.node)
+                    && pair.iter().all(|end| !is_cut(lane.node, *end))
+            });
+            if is_cut(pair[0], pair[1]) && !is_bridged {
                 let y = self.y(pair[0]).midpoint(self.y(pair[1]));
                 let pen = Pen::new(self.theme.warn, 1.5).dashed();
                 self.line(Point::new(left, y), Point::new(right, y), pen);

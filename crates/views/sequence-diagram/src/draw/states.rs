@@ -9,6 +9,7 @@ use super::Painter;
 use crate::diagram::{MarkShape, SpanKind};
 use crate::drawing::{Hit, Item, Pen, Target};
 use crate::figure::quorums::{self, Quorum};
+use crate::figure::spacing::Density;
 use crate::figure::{Bar, Chip, Figure, Label};
 
 /// The height of a line of text, and the greatest one of a chip or a bar.
@@ -25,6 +26,7 @@ impl<'a> Painter<'a> {
         self.overlay(&arrows);
         self.brackets();
         self.lines();
+        self.breaks_in_rows();
         // All states that still last end together, or one would seem to outlast the others.
         let begun = figure.bars.iter().filter(|bar| self.has_happened(bar.from));
         let label_ends =
@@ -34,18 +36,15 @@ impl<'a> Painter<'a> {
         let chips = self.chips(figure);
         let bars = figure.bars.iter().filter_map(|bar| self.state_bar(bar, front));
         let bars: Vec<Rect> = bars.collect();
-        self.outer_labels(figure);
+        let homeless = self.outer_labels(figure);
         self.reserve_crosses(figure);
-        for quorum in quorums::of(figure.story, &self.view.hidden) {
-            self.quorum(&quorum, figure);
-        }
-        let travelling = arrows.iter().filter(|placed| placed.arrow.end.is_none());
-        let heads: Vec<(usize, Point)> =
-            travelling.map(|placed| (placed.index, placed.to)).collect();
-        self.remaining_routes(figure, &heads);
-        self.flights(figure, arrows, &chips, &bars);
-        self.inner_labels(figure, &heads);
         self.waits();
+        let mut outlines = Vec::new();
+        for quorum in quorums::of(figure.story, &self.view.hidden) {
+            outlines.extend(self.quorum(&quorum, figure));
+        }
+        self.flights(figure, arrows, &chips, &bars);
+        self.inner_labels(figure, &homeless, &outlines);
         self.events(figure);
     }
 
@@ -61,8 +60,9 @@ impl<'a> Painter<'a> {
         Rect::new(left, self.y(node) - self.box_height() / 2.0, width, self.box_height())
     }
 
-    fn chip_area(&self, chip: &Chip) -> Rect {
-        self.box_at(chip.node, self.x_of_step(chip.step) - chip.label.width / 2.0, chip.label.width)
+    fn chip_area(&self, chip: &Chip, figure: &Figure<'_>) -> Rect {
+        let width = figure.chip_width(chip);
+        self.box_at(chip.node, self.x_of_step(chip.step) - width / 2.0, width)
     }
 
     /// Writes a text in the middle of an area that it has reserved.
@@ -79,12 +79,24 @@ impl<'a> Painter<'a> {
     fn chips(&mut self, figure: &Figure<'_>) -> Vec<Rect> {
         let mut areas = Vec::new();
         for (index, chip) in figure.chips.iter().enumerate() {
-            let (area, Label { text, tone, .. }) = (self.chip_area(chip), &chip.label);
+            let Label { text, tone, width } = &chip.label;
+            let next = figure.chips[index + 1..].iter().find(|later| later.node == chip.node);
+            let is_current = next.is_none_or(|next| !self.has_happened(next.step));
+            let is_sketch = figure.density == Density::Sketch;
+            let mut area = self.chip_area(chip, figure);
+            if is_sketch && !self.has_happened(chip.step) {
+                continue;
+            }
+            // In a sketch, the text takes the room of what has not happened yet.
+            let whole =
+                Rect { x: area.x.min(self.view.size.0 - width - 1.0), width: *width, ..area };
+            let has_text = !is_sketch || (is_current && self.is_free(area) && self.is_free(whole));
+            if is_sketch && has_text {
+                area = whole;
+            }
             if !self.reserve(area) || !self.has_happened(chip.step) {
                 continue;
             }
-            let next = figure.chips[index + 1..].iter().find(|later| later.node == chip.node);
-            let is_current = next.is_none_or(|next| !self.has_happened(next.step));
             let (face, edge) = if is_current && self.is_named(chip.node) {
                 (Face::FigureBold, 2.2)
             } else {
@@ -93,7 +105,9 @@ impl<'a> Painter<'a> {
             let fill = Pen::fill(self.theme.fill(*tone), 1.0);
             let edge = Some(Pen::new(self.theme.ink, edge));
             self.labels.push(Item::Box { area, radius: 6.0, fill, edge });
-            self.write(area, face, self.theme.text_on(*tone), text);
+            if has_text {
+                self.write(area, face, self.theme.text_on(*tone), text);
+            }
             areas.push(area);
         }
         areas
@@ -115,7 +129,12 @@ impl<'a> Painter<'a> {
         } else {
             (Pen::fill(theme.fill(tone), 1.0), Pen::new(theme.soft, 1.0))
         };
-        self.block(area, 6.0, fill, Some(edge));
+        if bar.is_stopped {
+            // It frames the state that a paused node keeps, and lets it shine through.
+            self.block(area.inflated(3.0), 8.0, Pen { opacity: 0.45, ..fill }, Some(edge));
+        } else {
+            self.block(area, 6.0, fill, Some(edge));
+        }
         let timed = end.filter(|_| bar.is_stopped).and_then(|end| {
             // Its start is unknown if it is the first step.
             self.diagram.step(bar.from - 1)?;
@@ -147,18 +166,19 @@ impl<'a> Painter<'a> {
         places.find(|place| place.right() <= bar.right() && self.is_free(*place))
     }
 
-    fn quorum(&mut self, quorum: &Quorum<'_>, figure: &Figure<'_>) {
+    /// Returns its outlines, also before they are drawn.
+    fn quorum(&mut self, quorum: &Quorum<'_>, figure: &Figure<'_>) -> Vec<Rect> {
         let is_left_out = |(_, step): &(ActorId, u64)| {
             figure.story.step(*step).is_some_and(|record| record.at_us < self.view.start_us())
         };
         if quorum.members.iter().any(is_left_out) {
-            return;
+            return Vec::new();
         }
         let mut members = quorum.members.clone();
         members.retain(|(node, _)| self.lanes.contains(node));
         members.order_by_key(|(node, _)| figure.row(*node));
         let area_of = |(node, step): &(ActorId, u64)| match figure.chip(*step) {
-            Some(chip) => self.chip_area(chip),
+            Some(chip) => self.chip_area(chip, figure),
             None => self.box_at(*node, self.x_of_step(*step) - 6.0, 12.0),
         };
         // One outline must not take in a row or a chip that is no part of the quorum.
@@ -171,10 +191,10 @@ impl<'a> Painter<'a> {
         let outlines: Vec<Rect> = unions.map(|area| area.inflated(OUTLINE_MARGIN)).collect();
         // The rest of a quorum that has scrolled out would look like a minority that decides.
         if outlines.iter().any(|outline| outline.x + OUTLINE_MARGIN < self.area.x) {
-            return;
+            return Vec::new();
         }
         if outlines.iter().all(|outline| self.view.size.0 <= outline.x) {
-            return;
+            return Vec::new();
         }
         let label = Label::new(&quorum.decision.text, Tone::Good);
         let places = outlines.iter().rev().flat_map(|outline| {
@@ -186,15 +206,16 @@ impl<'a> Painter<'a> {
         let place = places.into_iter().find(|place| self.is_free(*place));
         self.occupied.extend(place);
         if !self.has_happened(quorum.step) {
-            return;
+            return outlines;
         }
         let good = self.theme.good;
-        for outline in outlines {
-            self.block(outline, 10.0, Pen::fill(good, 0.12), Some(Pen::new(good, 2.2)));
+        for outline in &outlines {
+            self.block(*outline, 10.0, Pen::fill(good, 0.12), Some(Pen::new(good, 2.2)));
         }
         if let Some(place) = place {
             self.write_on_paper(place, Face::FigureBold, good, &label.text);
         }
+        outlines
     }
 
     /// Like [`Self::write`], where arrows may pass.
@@ -216,21 +237,46 @@ impl<'a> Painter<'a> {
         }
     }
 
-    /// Says below the rows how long each long wait was.
-    fn waits(&mut self) {
-        let Some(spacing) = self.spacing else { return };
-        for pair in spacing.columns.windows(2) {
-            let Some(label) = &pair[1].wait else { continue };
-            let [left, right] = [pair[0].x, pair[1].x].map(|x| self.origin + x * self.unit);
-            let y = self.view.size.1 - LINE - 1.0;
-            let area = Rect::new(left.midpoint(right) - label.width / 2.0, y, label.width, LINE);
-            if self.has_happened(pair[1].first_step) && self.reserve(area.inflated(-0.5)) {
-                let pen = Pen::new(self.theme.faint, 1.0);
-                self.line(Point::new(left, y), Point::new(right, y), pen);
-                for x in [left, right] {
-                    self.line(Point::new(x, y - 5.0), Point::new(x, y), pen);
+    /// The middle, the last step and the label of each long wait.
+    fn visible_waits(&self) -> Vec<(f64, u64, &'a Label)> {
+        let columns = self.spacing.map_or(&[][..], |spacing| &spacing.columns);
+        let waits = columns.windows(2).filter_map(|pair| {
+            let x = self.origin + pair[0].x.midpoint(pair[1].x) * self.unit;
+            Some((x, pair[1].first_step, pair[1].wait.as_ref()?))
+        });
+        waits.filter(|(x, ..)| self.is_visible(*x, *x)).collect()
+    }
+
+    /// Cuts each row with two slashes where time is skipped. They stick out from behind a bar.
+    fn breaks_in_rows(&mut self) {
+        let (theme, reach) = (self.theme, self.box_height() / 2.0 + 5.0);
+        for (x, step, _) in self.visible_waits() {
+            if !self.has_happened(step) {
+                break;
+            }
+            for node in self.lanes.clone() {
+                let at = Point::new(x, self.y(node));
+                let gap = Rect::around(at, Point::new(3.0, 2.0));
+                self.block(gap, 0.0, Pen::fill(theme.paper, 1.0), None);
+                for side in [-3.0, 3.0] {
+                    let pen = Pen::new(theme.faint, 1.3);
+                    self.line(at.offset(side - 4.0, reach), at.offset(side + 4.0, -reach), pen);
                 }
-                self.write(area, Face::Figure, self.theme.soft, &label.text);
+            }
+        }
+    }
+
+    /// Says below the rows how long each long wait was. The latest ones matter most.
+    fn waits(&mut self) {
+        for (x, step, label) in self.visible_waits().into_iter().rev() {
+            let lefts = [x - label.width / 2.0, x - label.width + 12.0, x - 12.0];
+            let places = lefts.map(|left| {
+                let left = left.min(self.view.size.0 - label.width).max(self.area.x);
+                Rect::new(left, self.view.size.1 - LINE, label.width, LINE)
+            });
+            let place = places.into_iter().find(|place| self.reserve(place.inflated(-2.0)));
+            if let Some(place) = place.filter(|_| self.has_happened(step)) {
+                self.write(place, Face::Figure, self.theme.soft, &label.text);
             }
         }
     }
@@ -243,7 +289,7 @@ impl<'a> Painter<'a> {
             if !is_placed || !self.is_visible(x, x) {
                 continue;
             }
-            let chip = figure.chip(mark.step).map(|chip| self.chip_area(chip));
+            let chip = figure.chip(mark.step).map(|chip| self.chip_area(chip, figure));
             let area = match (mark.node.filter(|node| self.lanes.contains(node)), chip) {
                 (Some(_), Some(chip)) => chip,
                 (Some(node), None) => {

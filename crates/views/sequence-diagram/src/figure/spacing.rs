@@ -4,11 +4,11 @@
 
 use scene::geometry::elapsed;
 use scene::{Order, Tone};
-use view_model::rounded_duration;
+use view_model::{StepInput, rounded_duration};
 
 use super::waves::Place;
 use super::{Figure, Label};
-use crate::diagram::MarkShape;
+use crate::diagram::{Diagram, MarkShape};
 use crate::draw::View;
 
 /// The least width of an arrow, in CSS pixels.
@@ -19,6 +19,8 @@ const GAP: f64 = 8.0;
 const TICK: f64 = 2.0;
 /// A wait is told if it lasts so many network latencies, and a tenth of the story.
 const LONG_WAIT: u64 = 8;
+/// The width of the break that stands for it.
+const BREAK: f64 = 44.0;
 
 /// The positions of the steps that a figure shows.
 pub(crate) struct Spacing {
@@ -38,16 +40,23 @@ pub(crate) struct Column {
     pub(crate) wait: Option<Label>,
 }
 
-/// Whether the labels between the rows get room of their own, or take what is left.
-#[derive(Clone, Copy, PartialEq, Eq)]
+/// What a figure gives up to fit. Each includes those before it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Density {
+    /// Nothing.
     Roomy,
+    /// The labels between the rows take the room that is left, and those of calls get half theirs.
     Compact,
+    /// The headings alternate between two lines.
+    Staggered,
+    /// The headings are only names, and of a row's chips only the latest has its text.
+    Sketch,
 }
 
 /// The room that a label needs on each side of its step.
 struct Claim {
-    /// Rows have the odd tracks, and the spaces around them the even ones.
+    /// Rows have the odd tracks, and the spaces around them the even ones. Raised headings have
+    /// the last.
     track: usize,
     step: u64,
     left: f64,
@@ -62,9 +71,9 @@ struct Distance {
 }
 
 impl Spacing {
-    pub(crate) fn new(figure: &Figure<'_>, view: &View, density: Density) -> Self {
+    pub(crate) fn new(figure: &Figure<'_>, view: &View) -> Self {
         let story = figure.story;
-        let claims = claims(figure, density);
+        let claims = claims(figure);
         let mut distances = distances(figure, &claims);
         distances.order_by_key(|distance| distance.to);
         let start = Column { first_step: 0, at_us: story.from_us(), x: 0.0, wait: None };
@@ -81,13 +90,16 @@ impl Spacing {
         let waits_from_us = (story.from_us() + 1).max(view.start_us());
         for own in distances.chunk_by(|a, b| a.to == b.to) {
             let at_us = story.step(own[0].to).map_or(due_us, |record| record.at_us);
-            spacing.push(own, at_us, long_wait_us, waits_from_us);
+            let last_us = spacing.columns[spacing.columns.len() - 1].at_us;
+            let idle_us = at_us - last_us;
+            let is_long = long_wait_us < idle_us && waits_from_us <= last_us;
+            spacing.push(own, at_us, is_long.then(|| wait_label(story, own[0].to, idle_us)));
         }
         spacing
     }
 
     /// Places the step at which all these distances end.
-    fn push(&mut self, distances: &[Distance], at_us: u64, long_wait_us: u64, waits_from_us: u64) {
+    fn push(&mut self, distances: &[Distance], at_us: u64, wait: Option<Label>) {
         let step = distances[0].to;
         let last = self.columns.last().expect("the start has a column");
         let least = distances.iter().map(|own| self.x(own.from).unwrap_or(0.0) + own.pixels);
@@ -96,10 +108,7 @@ impl Spacing {
         if at_us == last.at_us && !follows_last {
             self.columns.last_mut().expect("the start has a column").x = x;
         } else {
-            let idle_us = at_us - last.at_us;
-            let is_long = long_wait_us < idle_us && waits_from_us <= last.at_us;
-            let wait = is_long.then(|| Label::new(&rounded_duration(idle_us), Tone::Plain));
-            let x = x.max(last.x + wait.as_ref().map_or(TICK, |label| label.width));
+            let x = x.max(last.x + if wait.is_some() { BREAK } else { TICK });
             self.columns.push(Column { first_step: step, at_us, x, wait });
         }
         self.steps.push((step, self.columns.len() - 1));
@@ -134,15 +143,29 @@ impl Spacing {
     }
 }
 
+/// What to say of a wait that ends at this step. A timeout counts from when its timer was set,
+/// which other events may have followed.
+fn wait_label(story: &Diagram, step: u64, idle_us: u64) -> Label {
+    let text = if let Some(record) = story.step(step)
+        && matches!(record.input, StepInput::Timer { is_timeout: true, .. })
+        && let Some(set) = record.parent.and_then(|parent| story.step(parent))
+    {
+        format!("{} timeout", rounded_duration(record.at_us - set.at_us))
+    } else {
+        format!("{} later", rounded_duration(idle_us))
+    };
+    Label::new(&text, Tone::Plain)
+}
+
 /// By track, and then in order.
-fn claims(figure: &Figure<'_>, density: Density) -> Vec<Claim> {
+fn claims(figure: &Figure<'_>) -> Vec<Claim> {
     let centred =
         |track, step, width: f64| Claim { track, step, left: width / 2.0, right: width / 2.0 };
     let starting = |track, step, width| Claim { track, step, left: 0.0, right: width };
     let track_of = |node| 2 * figure.row(node) + 1;
     let mut claims = Vec::new();
     for chip in &figure.chips {
-        claims.push(centred(track_of(chip.node), chip.step, chip.label.width));
+        claims.push(centred(track_of(chip.node), chip.step, figure.chip_width(chip)));
     }
     // After the chips, so that what follows keeps its distance from a bar that begins at one.
     for bar in &figure.bars {
@@ -152,9 +175,18 @@ fn claims(figure: &Figure<'_>, density: Density) -> Vec<Claim> {
     for wave in &figure.waves {
         let (step, width) = (wave.flights[0].from, wave.label.width);
         claims.extend(match wave.place {
-            Place::Above | Place::Heading => Some(starting(0, step, width - GAP + 1.0)),
+            Place::Above | Place::Heading => {
+                let track = if wave.is_raised { usize::MAX } else { 0 };
+                Some(starting(track, step, width - GAP + 1.0))
+            }
             Place::Below => Some(starting(2 * figure.rows.len(), step, width)),
-            Place::Between(row) if density == Density::Roomy => Some(centred(2 * row, step, width)),
+            Place::Between(row) if figure.density == Density::Roomy => {
+                Some(centred(2 * row, step, width))
+            }
+            // Without its label, the reply to a call would seem to answer another one.
+            Place::Between(row) if figure.is_call(wave) => {
+                Some(Claim { right: 0.0, ..centred(2 * row, step, width) })
+            }
             Place::Between(_) | Place::Implied => None,
         });
     }
@@ -181,11 +213,11 @@ fn distances(figure: &Figure<'_>, claims: &[Claim]) -> Vec<Distance> {
             keep_apart(0, flight.from, 0.0);
             // An arrow has to come out from behind the chips at its ends.
             let chips = [flight.from, flight.to].into_iter().filter_map(|step| figure.chip(step));
-            let covered: f64 = chips.map(|chip| chip.label.width / 4.0).sum();
+            let covered: f64 = chips.map(|chip| figure.chip_width(chip) / 4.0).sum();
             keep_apart(flight.from, flight.to, FLIGHT + covered);
         }
         if wave.place == Place::Heading {
-            keep_apart(wave.flights[0].from, wave.first_arrival(), wave.label.width);
+            keep_apart(wave.flights[0].from, wave.first_arrival(), figure.column_width(wave));
         }
     }
     for mark in figure.story.marks.iter().filter(|mark| mark.shape == MarkShape::Violation) {

@@ -7,8 +7,8 @@ use run_format::Detail;
 use scene::{PacketKind, Tone};
 use view_model::{StepRecord, Transmission};
 
-use super::{Figure, Label, retries};
-use crate::diagram::{Diagram, Lane};
+use super::{Figure, Label, calls, retries};
+use crate::diagram::Diagram;
 use crate::draw::View;
 use crate::filter::Heartbeats;
 
@@ -20,6 +20,8 @@ pub(crate) struct Wave {
     pub(crate) flights: Vec<Flight>,
     pub(crate) label: Label,
     pub(crate) place: Place,
+    /// Whether its label is on a second line above the rows.
+    pub(crate) is_raised: bool,
 }
 
 /// An arrow, by its index, with the steps at its ends.
@@ -46,10 +48,10 @@ pub(crate) enum Place {
     Implied,
 }
 
-pub(super) fn of(figure: &Figure<'_>, view: &View) -> Vec<Wave> {
+pub(super) fn of(figure: &Figure<'_>, view: &View, folded: &BTreeSet<usize>) -> Vec<Wave> {
     let story = figure.story;
     let mut waves: Vec<Wave> = Vec::new();
-    for flight in flights(story, view) {
+    for flight in flights(story, view, folded) {
         let message = &story.arrows[flight.arrow].message;
         let tone = figure.tone(message);
         let is_own = |wave: &&mut Wave| {
@@ -67,7 +69,7 @@ pub(super) fn of(figure: &Figure<'_>, view: &View) -> Vec<Wave> {
             PacketKind::Granted | PacketKind::Refused => "reply",
         };
         let label = Label::new(text, tone);
-        waves.push(Wave { flights: vec![flight], label, place: Place::Implied });
+        waves.push(Wave { flights: vec![flight], label, place: Place::Implied, is_raised: false });
     }
     // The top belongs to one wave at a time, until its first message arrives.
     let mut top_is_free_from = 0;
@@ -81,17 +83,31 @@ pub(super) fn of(figure: &Figure<'_>, view: &View) -> Vec<Wave> {
 }
 
 impl Wave {
+    pub(crate) fn has_one_sender(&self, story: &Diagram) -> bool {
+        let sender = |flight: &Flight| story.arrows[flight.arrow].message.from;
+        self.flights.iter().all(|flight| sender(flight) == sender(&self.flights[0]))
+    }
+
     pub(crate) fn first_arrival(&self) -> u64 {
         let travelling = self.flights.iter().filter(|flight| flight.from < flight.to);
         travelling.map(|flight| flight.to).min().unwrap_or(self.flights[0].from)
     }
 }
 
-fn flights(story: &Diagram, view: &View) -> Vec<Flight> {
-    let folded = match view.filter.heartbeats {
-        Heartbeats::Folded => retries::idle(story, &view.filter),
-        Heartbeats::Shown => BTreeSet::new(),
-    };
+/// The indexes of the arrows that are left out as routine.
+pub(super) fn folded(diagram: &Diagram, story: &Diagram, view: &View) -> BTreeSet<usize> {
+    if view.filter.heartbeats == Heartbeats::Shown {
+        return BTreeSet::new();
+    }
+    let mut folded = retries::idle(story, &view.filter);
+    // A script tells the calls that it wants, and its captions may name any of them.
+    if diagram.story.is_none() && view.is_spaced() {
+        folded.extend(calls::routine(story));
+    }
+    folded
+}
+
+fn flights(story: &Diagram, view: &View, folded: &BTreeSet<usize>) -> Vec<Flight> {
     let arrows = story.arrows.iter().enumerate();
     let shown = arrows.filter(|(index, arrow)| view.filter.shows(arrow) && !folded.contains(index));
     let flights = shown.filter_map(|(index, arrow)| {
@@ -130,18 +146,24 @@ fn place(wave: &Wave, figure: &Figure<'_>, top_is_free_from: u64) -> Place {
         return Place::Implied;
     }
     let (sender, receiver) = (figure.row(message.from), figure.row(message.to));
-    let has_one_sender = wave.flights.iter().all(|flight| message_of(flight).from == message.from);
+    let has_one_sender = wave.has_one_sender(figure.story);
     let is_broadcast = 1 < wave.flights.iter().filter(|flight| flight.from == start).count();
     let can_use_top = top_is_free_from <= start && wave.label.tone != Tone::Bad;
-    let kind_of = |node| figure.story.lanes.iter().find(|lane| lane.node == node).map(Lane::kind);
     // Among peers, the same phase can begin on any row.
-    let is_outsider = kind_of(message.from) != kind_of(message.to);
+    let is_outsider = figure.kind(message.from) != figure.kind(message.to);
     let is_request = message.view.kind == PacketKind::Request;
-    if can_use_top && has_one_sender && sender == 0 && is_request && (is_outsider || is_broadcast) {
+    let is_initiative = has_one_sender && is_request && (is_outsider || is_broadcast);
+    let is_phase = if has_one_sender {
+        // Above the row of a peer, a heading would seem to be that peer's message.
+        is_broadcast && figure.kind(figure.rows[0]) != figure.kind(message.from)
+    } else {
+        is_broadcast || (is_outsider && !is_request && !is_answer(message, figure.story))
+    };
+    if can_use_top && is_initiative && sender == 0 {
         Place::Above
-    } else if has_one_sender && sender + 1 == figure.rows.len() && is_request && is_outsider {
+    } else if is_initiative && sender + 1 == figure.rows.len() && (is_outsider || !is_phase) {
         Place::Below
-    } else if can_use_top && is_broadcast && !message.view.tag.is_phrase() {
+    } else if can_use_top && is_phase && !message.view.tag.is_phrase() {
         Place::Heading
     } else if sender < receiver {
         Place::Between(sender + 1)
@@ -150,15 +172,20 @@ fn place(wave: &Wave, figure: &Figure<'_>, top_is_free_from: u64) -> Place {
     }
 }
 
+/// Whether a message goes straight back to the sender of the one that caused it.
+fn is_answer(message: &Transmission, story: &Diagram) -> bool {
+    let cause = message.produced_in.and_then(|step| story.step(step));
+    cause.and_then(StepRecord::delivered).is_some_and(|request| request.from == message.to)
+}
+
 /// Whether a reply only confirms the state that its request has brought about. One in another
 /// colour carries something else, such as a value that was accepted earlier.
 fn is_implied(message: &Transmission, figure: &Figure<'_>) -> bool {
     let Some(chip) = message.produced_in.and_then(|step| figure.chip(step)) else { return false };
     let record = figure.story.step(chip.step);
-    let request = record.and_then(StepRecord::delivered);
     let mut milestones = record.into_iter().flat_map(|record| &record.milestones);
     message.view.kind == PacketKind::Granted
-        && request.is_some_and(|request| request.from == message.to)
+        && is_answer(message, figure.story)
         && milestones.any(|milestone| {
             !milestone.is_phase && [Tone::Plain, milestone.tone].contains(&message.view.tone)
         })
