@@ -40,6 +40,7 @@ const ATTEMPTS: &[(&str, Attempt, Attempt)] = &[
     ("Exercise: restore the service", &[("0us", "restart s4")], &[("0us", "crash s5")]),
     ("Lose a value", &[("0us", "crash a2")], &[("0us", "crash a1")]),
     ("Is half enough?", &[("0us", "partition s1 s2 c1")], &[("0us", "isolate s4")]),
+    ("Charge Alice twice", &[("0us", "crash s1")], &[("0us", "crash s2")]),
     ("Exercise: get the other value chosen", &[("0us", "crash a1")], &[("0us", "crash a2")]),
     (
         "Exercise: a stale read without a lease",
