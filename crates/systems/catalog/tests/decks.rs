@@ -59,9 +59,8 @@ fn decks_have_required_sections() {
         let prompts = runs.flat_map(|runs| runs.first.script).filter(|it| !it.question.is_empty());
         let (tasks, questions): (Vec<_>, Vec<_>) = prompts.partition(Action::is_task);
         assert!(3 <= questions.len(), "{name}");
-        // The outages are replays of reports, which leave nothing to solve.
         let has_activity = !tasks.is_empty() || has_playground;
-        assert!(has_activity || name == "outages", "{name} needs a task or a playground");
+        assert!(has_activity, "{name} needs a task or a playground");
     }
 }
 

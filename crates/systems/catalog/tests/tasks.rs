@@ -41,6 +41,7 @@ const ATTEMPTS: &[(&str, Attempt, Attempt)] = &[
     ("Lose a value", &[("0us", "crash a2")], &[("0us", "crash a1")]),
     ("Is half enough?", &[("0us", "partition s1 s2 c1")], &[("0us", "isolate s4")]),
     ("Charge Alice twice", &[("0us", "crash s1")], &[("0us", "crash s2")]),
+    ("Save the lock", &[("0us", "isolate s1")], &[("0us", "crash s3")]),
     ("Exercise: get the other value chosen", &[("0us", "crash a1")], &[("0us", "crash a2")]),
     (
         "Exercise: a stale read without a lease",
