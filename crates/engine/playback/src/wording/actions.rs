@@ -317,7 +317,8 @@ impl<'a> Sentences<'a> {
             (..=1, true) => sentence!(self.world, "{} from the rest", self.groups_text(groups, "")),
             (..=2, false) => self.groups_text(groups, " from "),
             (_, true) => {
-                sentence!(self.world, "({}) and the rest", self.groups_text(groups, "), ("))
+                // They may be spare servers, which a playground does not show.
+                sentence!(self.world, "({}) and any other nodes", self.groups_text(groups, "), ("))
             }
             (count, false) => {
                 let (most, last) = groups.split_at(count - 1);

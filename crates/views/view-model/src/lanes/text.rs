@@ -176,7 +176,7 @@ impl Lanes {
             Topic::Leader if *value == LaneValue::Nobody && !previous.nodes().is_empty() => {
                 sentence!(
                     self,
-                    "{} can no longer work as the {}, and has no successor yet",
+                    "{} can no longer work as the {}",
                     previous.nodes(),
                     self.leader_noun()
                 )
@@ -328,7 +328,7 @@ impl Lanes {
             ResourceKind::Election => ["no longer leads", "no longer lead"],
             ResourceKind::Lock => ["no longer holds the lock", "no longer hold the lock"],
         };
-        sentence!(self, "{}, and nobody else does", self.subject_and_verb(former, verbs))
+        self.subject_and_verb(former, verbs)
     }
 
     fn waiting_clause(&self, kind: ResourceKind, waiting: NodeSet) -> Sentence {

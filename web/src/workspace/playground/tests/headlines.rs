@@ -63,7 +63,7 @@ fn split_vote_is_named() {
     let mut visitor = visit("raft");
     visitor.enter("crash s1; timeout s5 election; timeout s2 election; timeout s3 election");
     visitor.reads("s2, s3 and s5 are forced to time out");
-    visitor.reads("splits the vote of term 2");
+    visitor.reads("split the vote of term 2");
     visitor.ends_with("is the leader");
 }
 
