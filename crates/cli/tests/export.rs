@@ -22,7 +22,7 @@ points = ["TEXT"]
 [[slide]]
 title = "Told twice"
 points = ["A quorum is 2f + 1"]
-prose = "Any two sets of 2f + 1 replicas have a correct one in common."
+prose = "Any two groups of 2f + 1 overlap, however they are picked."
 
 [[slide]]
 id = "quiz"

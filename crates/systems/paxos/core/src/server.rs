@@ -80,7 +80,7 @@ impl Server {
             Input::Timer(Timer::Ask) | Input::Command(Command::Ask) => self.ask(out),
             Input::Command(Command::Ballot) => self.start_ballot(BallotReason::Manual, out),
             Input::Command(Command::Prepare(ballot)) => {
-                self.start_round(ballot.round, BallotReason::Manual, out)
+                self.start_round(ballot.round, BallotReason::Manual, out);
             }
             Input::Synced(write) => self.synced = write,
             Input::Timer(Timer::Think | Timer::Timeout)

@@ -28,13 +28,13 @@ pub(crate) fn verdict(config: &Config) -> Verdict {
     let last_term = config.settings.optional_number("term");
     let mut search = Search::new(&logs);
     match search.shortest(last_term) {
-        Ok(plan) => scenario::play(&plan, &logs, summary(&plan, &logs, search.was_complete())),
+        Ok(plan) => scenario::play(&plan, &logs, summary(&plan, &logs, &search)),
         Err(Failure::Denied(denial)) => {
             let mut reason = reason::explain(&denial, &logs, last_term);
             if last_term.is_some()
                 && let Ok(plan) = Search::new(&logs).shortest(None)
             {
-                reason += &format!(" They can occur by term {}.", plan.last_term());
+                reason = format!("{reason} They can occur by term {}.", plan.last_term());
             }
             Verdict::Impossible(reason)
         }
@@ -46,7 +46,7 @@ pub(crate) fn verdict(config: &Config) -> Verdict {
     }
 }
 
-fn summary(plan: &Plan, logs: &[Log], is_shortest: bool) -> String {
+fn summary(plan: &Plan, logs: &[Log], search: &Search<'_>) -> String {
     let last_term = plan.last_term();
     let highest = logs.iter().flatten().copied().max().unwrap_or(0);
     if last_term == 0 {
@@ -57,7 +57,7 @@ fn summary(plan: &Plan, logs: &[Log], is_shortest: bool) -> String {
             "It takes {} {noun}.",
             number_word(usize::try_from(last_term).unwrap_or(usize::MAX))
         )
-    } else if is_shortest {
+    } else if search.was_complete() {
         format!("Not before term {last_term}, whose leader only sends older entries.")
     } else {
         format!("One way leads up to term {last_term}, whose leader only sends older entries.")

@@ -43,7 +43,7 @@ fn present(addresses: &Addresses) -> Markup {
             ol {
                 li {
                     "Open the slides of one of the " a href={ (ROOT) (ARTICLES) } { (COURSE.len()) " lessons" }
-                    ", and press " b { "Present" } ". Each takes 15 to 30 minutes."
+                    ", and press " b { "Present" } ". Each takes 15 to 35 minutes."
                 }
                 li {
                     "Step with " kbd { "PageDown" } " or your remote. "
