@@ -18,6 +18,9 @@ const LATENCY_US: u64 = 10_000;
 /// much longer, unless it wants them to expire.
 const QUIET_US: u64 = 100_000;
 
+/// Whether a message to this node is lost.
+type IsLost<'a> = &'a dyn Fn(&World<Cluster>, NodeId, &Message) -> bool;
+
 /// A scenario that is being written, and the world at its end.
 pub struct Stage {
     scenario: SavedRun,
@@ -72,25 +75,20 @@ impl Stage {
         self.tick();
     }
 
-    /// Plays until the cluster waits for a command. Drops the messages that `is_lost` selects by
-    /// their receiver and content, halfway there.
-    pub fn settle(&mut self, is_lost: &dyn Fn(NodeId, &Message) -> bool) {
+    /// Plays until the cluster waits for a command. A lost message is dropped halfway.
+    pub fn settle(&mut self, is_lost: IsLost<'_>) {
         self.play_until(&|_| false, is_lost);
     }
 
     /// Like [`Self::settle`], but returns as soon as the world is as `is_done` asks.
-    pub fn play_until(
-        &mut self,
-        is_done: &dyn Fn(&World<Cluster>) -> bool,
-        is_lost: &dyn Fn(NodeId, &Message) -> bool,
-    ) {
+    pub fn play_until(&mut self, is_done: &dyn Fn(&World<Cluster>) -> bool, is_lost: IsLost<'_>) {
         while !is_done(&self.world) && !self.is_quiet() {
             self.tick();
             let mut drops = Vec::new();
             for (id, packet) in self.world.packets() {
                 let is_halfway = !self.world.is_awaiting_sync(id)
                     && packet.due.0 <= self.now_us + LATENCY_US / 2;
-                if is_halfway && is_lost(id.to(), &packet.message) {
+                if is_halfway && is_lost(&self.world, id.to(), &packet.message) {
                     let (from, to) = (self.world.name(id.from()), self.world.name(id.to()));
                     drops.push(format!("drop {from}>{to} {}", Cluster::kind(&packet.message)));
                 }

@@ -105,6 +105,13 @@ fn verdicts_are_worded_for_students() {
     expect_file!["reach/verdicts.txt"].assert_eq(&lines.join("\n"));
 }
 
+#[test]
+fn history_overwrites_a_lost_entry_with_a_part_of_a_log() {
+    let rows =
+        "2 2 9 9, 2 2 9 9, 2 3 3, 2 2 4 5 5, 2 3 3, 2 2 4, 2 2, 2 2 4 8, 2 2 4 7".split(", ");
+    assert_possible("raft", "logs", &rows.map(str::to_owned).collect::<Vec<_>>(), "");
+}
+
 fn assert_raft_agrees(set: &exhaustive::Raft, counts: (usize, usize)) {
     let rows = |state: &[exhaustive::Log]| -> Vec<String> {
         state.iter().map(|log| row(format!("{log:x}").trim_start_matches('0').chars())).collect()

@@ -75,16 +75,17 @@ fn play_ballot(stage: &mut Stage, round: &Round, problem: Problem<'_>) -> String
         }
         stage.command(&format!("c1 propose {value} to {name}"));
     }
-    let is_lost = |to: NodeId, message: &system_api::Message| match message.get() {
-        Message::Prepare(_) => !quorum.contains(&to),
-        Message::Accept(_) => !accepting.contains(&to),
-        Message::Propose(_)
-        | Message::Ask
-        | Message::Promise { .. }
-        | Message::Accepted(_)
-        | Message::Refused { .. }
-        | Message::Chosen(_) => false,
-    };
+    let is_lost =
+        |_: &World<Cluster>, to: NodeId, message: &system_api::Message| match message.get() {
+            Message::Prepare(_) => !quorum.contains(&to),
+            Message::Accept(_) => !accepting.contains(&to),
+            Message::Propose(_)
+            | Message::Ask
+            | Message::Promise { .. }
+            | Message::Accepted(_)
+            | Message::Refused { .. }
+            | Message::Chosen(_) => false,
+        };
     stage.settle(&is_lost);
 
     let promises = format!(

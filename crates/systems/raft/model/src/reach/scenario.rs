@@ -48,7 +48,7 @@ pub(super) fn play(plan: &Plan, goal: &[Log], summary: String) -> Verdict {
         for _ in skipped.start..=round.term {
             stage.command(&format!("timeout {} election", name(round.leader)));
         }
-        replicate(&mut stage, round, &after);
+        replicate(&mut stage, round, &logs, &after);
         let crashes = round.term < plan.last_term();
         if crashes {
             stage.command(&format!("crash {}", name(round.leader)));
@@ -62,11 +62,16 @@ pub(super) fn play(plan: &Plan, goal: &[Log], summary: String) -> Verdict {
 }
 
 /// Lets the leader win and append its entries, and loses those that a follower must not get.
-fn replicate(stage: &mut Stage, round: &Round, after: &[Log]) {
-    let is_lost = |to: NodeId, message: &system_api::Message| {
+fn replicate(stage: &mut Stage, round: &Round, before: &[Log], after: &[Log]) {
+    let is_lost = |world: &World<Cluster>, to: NodeId, message: &system_api::Message| {
         let Message::Raft(raft::Message::Append(append)) = message.get() else { return false };
-        let last = append.previous.index.0 + append.entries.len();
-        !append.entries.is_empty() && (round.sent[usize::from(to.0)] as u64) < last
+        let follower = usize::from(to.0);
+        if append.entries.is_empty() || append.previous.index.0 < round.sent[follower] as u64 {
+            return false;
+        }
+        // To overwrite entries, the leader must first hear the refusals of its later ones.
+        let is_overwritten = !after[follower].starts_with(&before[follower]);
+        !is_overwritten || logs_of(world, after.len())[follower] == after[follower]
     };
     stage.play_until(&|world| raft_view::leader::<RaftKv>(world).is_some(), &is_lost);
     let length = after[round.leader].len();
