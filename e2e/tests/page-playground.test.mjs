@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { handle } from "../lib/nodes.mjs";
+import { jumpToPausePoint } from "../lib/playback.mjs";
 import { SIZES, api, axe, isReady, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -189,7 +190,7 @@ test("typed states get a verdict, and Show how plays to them", async () => {
   await page.click("#given-show-how");
   for (const caption of ["All logs are empty", "wins term 1", "wins term 2"]) {
     await reads(page, caption);
-    await page.click("#do-continue");
+    await jumpToPausePoint(page);
   }
   await reads(page, "wins term 3");
   const terms = (rows) => rows.map((row) => [...row.querySelectorAll(".cell:not(.is-none)")].map((cell) => cell.textContent).join(" "));

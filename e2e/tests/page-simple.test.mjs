@@ -31,7 +31,9 @@ test("a lesson opens with a picture, has no empty stop, and keeps Continue in on
   while (stops.length < 6) {
     stops.push((await forward(page)).pause);
     assert.deepEqual(await page.locator("#do-continue").boundingBox(), box);
-    assert.ok((await controls(page)) <= 10, `${await controls(page)} controls at ${stops.at(-1)}`);
+    // The tabs and links of an open rule are the slide's content.
+    const count = (await controls(page)) - (await page.locator(".rules :is(button, a):visible").count());
+    assert.ok(count <= 10, `${count} controls at ${stops.at(-1)}`);
   }
   assert.deepEqual(stops, ["1/4", "2/4", "3/4", "4/4", "4/4", "1/7"]);
   await page.done();
