@@ -67,6 +67,10 @@ pub fn is_exercise(text: &str) -> bool {
         let start = start.to_lowercase();
         start == "exercise=" || start.starts_with("[[step]]")
     };
+    // A card of a deck has a field `exercise` too.
+    if run_format::deck::is_deck(text) {
+        return false;
+    }
     let mut strings = StringTracker::default();
     text.split(['\n', '\r']).any(|line| !strings.is_within(line) && marks_exercise(line))
 }

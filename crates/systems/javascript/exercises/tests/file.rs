@@ -90,6 +90,7 @@ fn damaged_files_read_alike() {
 #[test]
 fn code_in_scenario_is_no_exercise() {
     assert!(!is_exercise("system = \"javascript\"\ncode = '''\nexercise = 1\n'''\n"));
+    assert!(!is_exercise("deck = 1\n[[slide]]\ntitle = \"Homework\"\nexercise = \"raft\"\n"));
     assert!(is_exercise("title = \"No version\"\n[[step]]\n"));
 }
 
