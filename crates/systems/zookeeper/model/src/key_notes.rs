@@ -7,7 +7,7 @@ use zookeeper::{Change, ClientNote, ContenderState, Note, ServerNote, SessionId}
 
 use crate::format;
 use crate::observed_state::ObservedState;
-use crate::system::{client, servers};
+use crate::system::{client, leader, servers};
 
 pub(crate) fn values(
     world: &World<Cluster>,
@@ -62,6 +62,10 @@ fn expiry(
     node: NodeId,
     session: SessionId,
 ) -> Data {
+    // A leader that has been replaced cannot commit an expiry, so the session lives on.
+    if leader(world).is_some_and(|(newest, _)| newest != node) {
+        return Data::new();
+    }
     let Some(owner) = observed.owner(session) else { return Data::new() };
     let state = match world.host(owner) {
         Some(host) if host.paused => "paused",

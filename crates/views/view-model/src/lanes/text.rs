@@ -259,7 +259,8 @@ impl Lanes {
         match queue.waiters() {
             [] => holder,
             _ if *value == LaneValue::Idle => self.waiting_clause(resource.kind, queue.nodes()),
-            [Waiter { node, watches: Some(name) }] => {
+            // A watch ends with its session, even if the client does not know yet.
+            [Waiter { node, watches: Some(name) }] if !self.has_lost_session(*node) => {
                 sentence!(self, "{}, and {} watches {name}", holder, node)
             }
             _ => sentence!(

@@ -26,6 +26,30 @@ fn wait_for_a_session_is_told() {
 }
 
 #[test]
+fn replaced_leader_expires_no_session() {
+    let mut visitor = Visitor::new("zookeeper", 0.0);
+    visitor.enter("pause s3");
+    visitor.watch(17.0);
+    visitor.enter("resume s3");
+    visitor.watch(6.0);
+    assert!(!visitor.has_seen("expires"), "{}", visitor.transcript());
+}
+
+#[test]
+fn expired_session_has_no_watch() {
+    let mut visitor = Visitor::new("zookeeper", 0.0);
+    visitor.enter("isolate c2");
+    visitor.watch(10.5);
+    visitor.enter("c1 resign");
+    visitor.watch(9.0);
+    assert!(
+        visitor.has_seen("c3 leads") && !visitor.has_seen("c3 leads, and c2 watches"),
+        "{}",
+        visitor.transcript()
+    );
+}
+
+#[test]
 fn repair_ends_on_the_loss_and_the_agreement() {
     let mut visitor = Visitor::new("raft", 0.0);
     let logs = ["1 1 2", "1 1 2", "1 1 2", "1 1 3", "1"].map(str::to_owned);

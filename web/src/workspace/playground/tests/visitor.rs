@@ -67,7 +67,7 @@ impl Visitor {
         }
     }
 
-    fn transcript(&self) -> String {
+    pub(super) fn transcript(&self) -> String {
         let lines: Vec<_> =
             self.seen.iter().map(|(at_s, screen)| format!("\n{at_s:6} {screen}")).collect();
         lines.concat()
