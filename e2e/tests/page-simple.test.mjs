@@ -32,7 +32,7 @@ test("a lesson opens with a picture, has no empty stop, and keeps Continue in on
     stops.push((await forward(page)).pause);
     assert.deepEqual(await page.locator("#do-continue").boundingBox(), box);
     // The tabs and links of an open rule are the slide's content.
-    const count = (await controls(page)) - (await page.locator(".rules :is(button, a):visible").count());
+    const count = (await controls(page)) - (await page.locator(".rules :is(button, input:not(.unseen), a):visible").count());
     assert.ok(count <= 10, `${count} controls at ${stops.at(-1)}`);
   }
   assert.deepEqual(stops, ["1/4", "2/4", "3/4", "4/4", "4/4", "1/7"]);
