@@ -2,13 +2,21 @@
 
 use std::ops::Range;
 
+use gloo_events::EventListenerOptions;
 use js_sys::{Function, Object, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Event, HtmlElement, HtmlTextAreaElement};
+use web_sys::{Element, Event, HtmlElement, HtmlTextAreaElement, InputEvent};
 use yew::{Callback, NodeRef};
 
 use super::listener::Listener;
 use super::page;
+use super::size::SizeObserver;
+
+#[derive(Clone, Copy)]
+pub(crate) enum HistoryCommand {
+    Undo,
+    Redo,
+}
 
 /// A rendered text area.
 #[derive(Clone, PartialEq)]
@@ -45,13 +53,63 @@ impl TextArea {
             self.select(range);
             // Only this deprecated command scrolls to the edit as typing does. It needs the focus.
             let command = if text.is_empty() { "delete" } else { "insertText" };
-            let arguments = [command.into(), false.into(), text.into()];
-            if !(self.has_focus() && call(&page(), "execCommand", &arguments).is_truthy()) {
+            if !(self.has_focus() && edit(command, text)) {
                 element.set_range_text(text).expect("a text area has a selection");
                 drop(Event::new("input").and_then(|event| element.dispatch_event(&event)));
             }
         }
         self.select(selection);
+    }
+
+    /// Has the browser offer both Undo and Redo in its menus, although the caller keeps the history.
+    ///
+    /// A browser asks for them only while its own history has such a step. So this makes edits that
+    /// cancel out, and undoes the last. The area must have the focus.
+    pub(crate) fn offer_undo_and_redo(&self) {
+        let Some(scroller) = self.scroller() else { return };
+        let (text, selection) = (self.text(), self.selection());
+        let (left, top) = (scroller.scroll_left(), scroller.scroll_top());
+        let first = EventListenerOptions::run_in_capture_phase();
+        let _unheard = Listener::new_with_options(&page(), "input", first, Event::stop_propagation);
+        let caret = selection.end..selection.end;
+        self.select(caret.clone());
+        if edit("insertText", " ") && edit("delete", "") {
+            // The browser would otherwise undo all three as one.
+            self.select(0..0);
+            self.select(caret);
+            if edit("insertText", " ") {
+                edit("undo", "");
+            }
+        }
+        if self.text() != text {
+            self.set_text(&text);
+        }
+        self.select(selection);
+        scroller.set_scroll_left(left);
+        scroller.set_scroll_top(top);
+    }
+
+    /// Calls `asked` in place of the browser's own Undo or Redo.
+    pub(crate) fn on_history_command(&self, asked: Callback<HistoryCommand>) -> Listener {
+        let options = EventListenerOptions::enable_prevent_default();
+        Listener::new_with_options(&self.element(), "beforeinput", options, move |event| {
+            let command = match &*event.unchecked_ref::<InputEvent>().input_type() {
+                "historyUndo" => HistoryCommand::Undo,
+                "historyRedo" => HistoryCommand::Redo,
+                _ => return,
+            };
+            event.prevent_default();
+            asked.emit(command);
+        })
+    }
+
+    /// Calls `resized` now, and whenever the visible part of the area changes its size.
+    pub(crate) fn on_resize(&self, resized: &Callback<()>) -> Option<SizeObserver> {
+        Some(SizeObserver::new(&self.scroller()?, resized.reform(drop)))
+    }
+
+    fn scroller(&self) -> Option<Element> {
+        self.element().parent_element()?.parent_element()
     }
 
     /// Takes the focus, and selects a range.
@@ -62,9 +120,8 @@ impl TextArea {
 
     /// Scrolls the area's container so that the match of a selector is visible. The page stays put.
     pub(crate) fn reveal_sibling(&self, selector: &str) {
-        let Some(sheet) = self.element().parent_element() else { return };
-        let target = sheet.query_selector(selector).ok().flatten();
-        let Some((target, scroller)) = target.zip(sheet.parent_element()) else { return };
+        let Some(scroller) = self.scroller() else { return };
+        let Ok(Some(target)) = scroller.query_selector(selector) else { return };
         let target: &HtmlElement = target.unchecked_ref();
         let (top, height) = (target.offset_top(), scroller.client_height());
         let room = 0..height - target.offset_height();
@@ -115,6 +172,11 @@ fn focus_in_place(element: &HtmlElement) {
     let options = Object::new();
     drop(Reflect::set(&options, &"preventScroll".into(), &true.into()));
     call(element, "focus", &[options.into()]);
+}
+
+/// Gives the focused field an editing command, and returns whether the browser has carried it out.
+fn edit(command: &str, text: &str) -> bool {
+    call(&page(), "execCommand", &[command.into(), false.into(), text.into()]).is_truthy()
 }
 
 /// Calls a method, and returns `undefined` if it is missing or throws.

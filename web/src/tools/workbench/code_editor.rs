@@ -27,7 +27,7 @@ use self::search::Search;
 use self::tokens::{Carry, TokenKind};
 use super::EDITOR_ID;
 use crate::base::{ByAddress, Direction};
-use crate::ports::text_area::{self, TextArea};
+use crate::ports::text_area::{self, HistoryCommand, TextArea};
 use crate::ports::{document, keyboard};
 
 const KEYS: &str = "Tab indents. To leave the editor, press Escape and then Tab.";
@@ -110,6 +110,13 @@ pub(crate) fn CodeEditor(props: &CodeEditorProps) -> Html {
         })
     };
     let onkeydown = editor.listener(|editor, event: KeyboardEvent| editor.on_key(&event));
+    // A file that returns has a new text area, for which the browser knows of no edit.
+    let is_offered = use_mut_ref(|| false);
+    let onfocus = editor.listener(move |editor, _: FocusEvent| {
+        if !is_offered.replace(true) && editor.history.borrow().has_steps() {
+            editor.area.offer_undo_and_redo();
+        }
+    });
     let onblur = editor.listener(|editor, _: FocusEvent| {
         editor.unechoed.borrow_mut().clear();
         editor.completion.set(None);
@@ -160,6 +167,7 @@ pub(crate) fn CodeEditor(props: &CodeEditorProps) -> Html {
                         })}
                         {oninput}
                         {onkeydown}
+                        {onfocus}
                         {onblur}
                         {onmousedown}
                     />
@@ -193,10 +201,21 @@ fn use_browser(editor: &Editor, text: &AttrValue, marker: Option<&Marker>) {
         }
     });
     let on_select = editor.listener(|editor, ()| editor.record());
+    let on_history = editor.listener(Editor::travel);
+    // A message below the editor may appear at any time, and must not cover what the user works on.
+    let on_resize = editor.listener(|editor, ()| {
+        if editor.area.has_focus() {
+            reveal_caret(&editor.area);
+        } else {
+            editor.area.reveal_sibling(".is-current");
+        }
+    });
     use_effect_with(area.clone(), move |area| {
         reveal_caret(area);
-        let listener = text_area::on_selection_change(on_select);
-        move || drop(listener)
+        let listeners =
+            [text_area::on_selection_change(on_select), area.on_history_command(on_history)];
+        let observer = area.on_resize(&on_resize);
+        move || drop((listeners, observer))
     });
     use_effect_with((area.clone(), marker.cloned()), |(area, _)| reveal(area));
     use_effect_with((area.clone(), (**search).clone()), |(area, _)| {
@@ -292,16 +311,27 @@ impl Editor {
         if !(event.ctrl_key() || event.meta_key()) || event.alt_key() {
             return false;
         }
-        let edit = match keyboard::shortcut_key(event).as_str() {
-            "z" | "Z" if event.shift_key() => self.history.borrow_mut().redo(),
-            "z" | "Z" => self.history.borrow_mut().undo(),
-            "y" | "Y" if event.ctrl_key() => self.history.borrow_mut().redo(),
+        let command = match keyboard::shortcut_key(event).as_str() {
+            "z" | "Z" if event.shift_key() => HistoryCommand::Redo,
+            "z" | "Z" => HistoryCommand::Undo,
+            "y" | "Y" if event.ctrl_key() => HistoryCommand::Redo,
             _ => return false,
         };
-        if let Some(edit) = edit {
-            self.apply(edit);
-        }
+        self.travel(command);
         true
+    }
+
+    /// Undoes or redoes a step, for a key or for the browser's menu.
+    fn travel(&self, command: HistoryCommand) {
+        let edit = match command {
+            HistoryCommand::Undo => self.history.borrow_mut().undo(),
+            HistoryCommand::Redo => self.history.borrow_mut().redo(),
+        };
+        let Some(edit) = edit else { return };
+        self.apply(edit);
+        if self.area.has_focus() {
+            self.area.offer_undo_and_redo();
+        }
     }
 
     fn complete(&self) {

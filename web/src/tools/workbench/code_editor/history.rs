@@ -48,6 +48,11 @@ impl History {
         self.present.selection.clone()
     }
 
+    /// Whether there is anything to undo or to redo.
+    pub(super) fn has_steps(&self) -> bool {
+        !self.past.is_empty() || !self.undone.is_empty()
+    }
+
     /// Notes the text and the selection that the editor has now.
     pub(super) fn record(&mut self, text: &str, selection: Range<usize>) {
         if text == self.present.text {
