@@ -68,7 +68,7 @@ async function longestStep(page) {
   await page.fill(".code-editor textarea", solution("reads"));
   const startedMs = performance.now();
   await page.getByRole("button", { name: "Run checks" }).dispatchEvent("click");
-  await page.waitForSelector("#checks-status:has-text('passed')", { timeout: TIMEOUT_MS });
+  await page.waitForSelector("#checks-status:has-text('All checks passed')", { timeout: TIMEOUT_MS });
   console.log(`step_ms ${Math.round(performance.now() - startedMs)}`);
 }
 

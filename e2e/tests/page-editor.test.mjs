@@ -97,6 +97,30 @@ test("each file keeps its undo history and its caret, and Save saves all files",
   await page.done();
 });
 
+test("the browser's own Undo and Redo use the editor's history, also in a file that returns", async () => {
+  const page = await edit("// a");
+  const session = await page.context().newCDPSession(page);
+  const choose = async (command, expected) => {
+    // This is what the Edit menu sends.
+    await session.send("Input.dispatchKeyEvent", { type: "keyDown", commands: [command] });
+    await eventually.equal(() => code(page), expected);
+  };
+  await page.keyboard.type(" b c");
+  await press(page, "Control+z");
+  await choose("undo", "// a");
+  await choose("redo", "// a b");
+  await choose("redo", "// a b c");
+  await choose("undo", "// a b");
+  await page.click("#code-menu-button");
+  await page.fill("#new-file-name", "util.js");
+  await press(page, "Enter");
+  await page.click(".file-tab:has-text('node.js')");
+  await eventually.equal(() => page.evaluate(() => document.activeElement.value), "// a b");
+  await choose("undo", "// a");
+  await session.detach();
+  await page.done();
+});
+
 test("the matching bracket is marked, and a long line scrolls with the caret", async () => {
   const page = await edit(`f([${"1, ".repeat(60)}]`);
   const scrolled = () => page.locator(".code-scroller").evaluate((scroller) => scroller.scrollLeft);
@@ -143,11 +167,16 @@ test("Ctrl+F finds text, scrolls to it, and leaves it selected", async () => {
   await eventually.equal(text(page, ".code-search span"), "1 of 2");
   await press(page, "Enter");
   await eventually.equal(text(page, ".code-search span"), "2 of 2");
-  // An effect scrolls, after the count is rendered.
-  await eventually.ok(async () => {
+  const isInView = async () => {
     const [match, scroller] = [await box(page, "mark.is-current"), await box(page, ".code-scroller")];
     return scroller.y <= match.y && match.y + match.height <= scroller.y + scroller.height;
-  });
+  };
+  // An effect scrolls, after the count is rendered.
+  await eventually.ok(isInView);
+  // This does to the editor what a late message below it does.
+  await page.setViewportSize({ ...LAPTOP, height: LAPTOP.height - 100 });
+  await eventually.ok(isInView);
+  await page.setViewportSize(LAPTOP);
   assert.deepEqual(await axe(page), []);
   await press(page, "Escape", "x");
   assert.match(await code(page), /<b>One[^]*\/\/ xtwo/);
@@ -252,7 +281,8 @@ test("a step waits for the first edit, and the next one continues that program",
 
   await page.click(".step-tab:has-text('Election')");
   assert.equal(await code(page), mine);
-  await eventually.match(() => page.textContent(".caption-row"), /starts when you edit/);
+  await eventually.match(() => page.textContent(".caption-row"), /adds to your program/);
+  assert.deepEqual(await page.locator("#add-changes, .badge.is-bad").allInnerTexts(), ["Add the changes"]);
   await page.click("#see-changes");
   assert.ok(await page.isVisible(".changes ins:has-text('function startElection')"));
   assert.ok(await page.isVisible(".changes del:has-text('const currentTerm = 1;')"));

@@ -36,7 +36,7 @@ async function choose(page, item) {
 
 async function runChecks(page) {
   await page.click("#run-checks");
-  await page.waitForSelector("#checks-status:text-matches('passed|failed|could not|No verdict')", { timeout: CHECKS_MS });
+  await page.waitForSelector("#checks-status:text-matches('(passed|failed|could not|No verdict)[^…]*$')", { timeout: CHECKS_MS });
   return page.innerText("#checks-status");
 }
 

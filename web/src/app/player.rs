@@ -45,11 +45,13 @@ impl App {
             && runs.scenario.is_none()
             && runs.comparison.is_none()
             && pane.run.program().is_none();
+        let workbench = workspace.workbench.as_ref().filter(|_| pane.run.program().is_some());
         html! {
             <Header
                 system={pane.run.system.name}
                 {title}
                 {frame}
+                is_judged={workbench.is_none_or(|workbench| workbench.is_judged(workspace))}
                 changed={has_own_settings.then(|| pane.run.changed_settings.clone())}
                 is_mirrored={runs.comparison.is_some().then(|| runs.is_mirrored())}
                 is_drawer_open={workspace.view.drawer.is_open}

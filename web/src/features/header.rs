@@ -27,6 +27,8 @@ pub(crate) struct HeaderProps {
     pub(crate) system: &'static str,
     pub(crate) title: AttrValue,
     pub(crate) frame: ByAddress<Frame>,
+    /// Whether it shows the verdict of the invariants.
+    pub(crate) is_judged: bool,
     /// The settings that the user or a link has changed. `None` in a built-in scenario.
     pub(crate) changed: Option<ByAddress<Vec<SettingForm>>>,
     /// In a comparison, whether faults are applied to both runs.
@@ -37,7 +39,8 @@ pub(crate) struct HeaderProps {
 
 #[function_component]
 pub(crate) fn Header(props: &HeaderProps) -> Html {
-    let HeaderProps { system, title, frame, changed, is_mirrored, is_drawer_open, intent } = props;
+    let HeaderProps { system, title, frame, changed, is_mirrored, is_drawer_open, intent, .. } =
+        props;
     let (faults_menu, invariants_menu) = (use_menu(), use_menu());
     let toggle = intent.reform(|_| Intent::of(ViewAction::Details));
     html! {
@@ -52,7 +55,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
                 { for changed.iter().map(|changed| settings_badge(changed, intent)) }
             </div>
             { faults::badge::view(&faults_menu, frame, intent) }
-            { invariants::badge(&invariants_menu, frame, intent) }
+            if props.is_judged { { invariants::badge(&invariants_menu, frame, intent) } }
             <nav class="header-buttons" aria-label="Page">
                 { playground_button(system, intent) }
                 { button(DialogAction::Lessons, "quiet", intent) }

@@ -37,6 +37,9 @@ pub(crate) trait WorkbenchView {
 
     fn headline(&self, workspace: &Workspace) -> Option<Headline>;
 
+    /// Whether the verdict of the invariants says anything about the user's code.
+    fn is_judged(&self, workspace: &Workspace) -> bool;
+
     /// The exercises for the gallery, and then free mode.
     fn exercises(&self) -> Vec<ExerciseSummary>;
 

@@ -21,6 +21,7 @@ use run_format::{Program, SourceFile};
 use view_model::{Frame, SourceLine, Transcript};
 
 use self::inquiry::Inquiry;
+use super::changes::{self, Standing};
 use super::checks::{Checks, Phase, ReplayedRun};
 use super::drafts::{Draft, Earlier, Storage};
 use super::library::{Library, Place};
@@ -141,6 +142,16 @@ impl<S: Store> State<S> {
 
     pub(super) fn shows(&self, code: Code) -> bool {
         self.files_of(code).is_some_and(|files| files == self.program.files)
+    }
+
+    /// Whether the editor has the user's program from an earlier step, without what this step's
+    /// starter adds. Its run breaks this step's rules, through no mistake of theirs.
+    pub(super) fn lacks_changes(&self) -> bool {
+        let Some(earlier) = &self.earlier else { return false };
+        self.draft.files.is_none()
+            && self.shows(Code::PreviousStep)
+            && changes::standings(&earlier.changes, &earlier.files[0].text)
+                .contains(&Standing::Missing)
     }
 
     pub(super) fn current_checks(&self) -> Option<&Checks> {

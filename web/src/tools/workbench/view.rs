@@ -48,6 +48,10 @@ impl<S: Store> WorkbenchView for State<S> {
         headline::headline(self, workspace)
     }
 
+    fn is_judged(&self, workspace: &Workspace) -> bool {
+        !headline::awaits_changes(self, workspace)
+    }
+
     fn built_in_starter(&self) -> Option<run_format::SavedRun> {
         let place = self.place.as_ref().filter(|place| place.entry.is_built_in)?;
         Some(place.run_with(&place.step().program(&place.step().starter)))
@@ -238,8 +242,20 @@ fn origin<S: Store>(state: &State<S>, workspace: &Workspace, intent: &Callback<I
             let starter = WorkbenchIntent::Show(Code::Starter);
             let starter = button("use-starter", "Use the starter instead", starter, intent);
             let show = WorkbenchIntent::SelectPanel(Panel::Changes);
+            let merge = intent.reform(|_| WorkbenchIntent::MergeChanges.into());
             let actions = html! {
                 <>
+                    if state.lacks_changes() {
+                        <button
+                            type="button"
+                            id="add-changes"
+                            class="button small primary"
+                            title="The lines that you wrote stay as they are."
+                            onclick={merge}
+                        >
+                            { "Add the changes" }
+                        </button>
+                    }
                     if panels::has_changes(state) {
                         { button("see-changes", "See what is new", show, intent) }
                     }

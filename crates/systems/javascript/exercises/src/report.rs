@@ -121,6 +121,16 @@ impl Report {
         current.is_some_and(|check| check.title == search::TITLE)
     }
 
+    /// Whether there are scripted checks, and the code has passed each that applies to it.
+    pub fn has_passed_schedules(&self) -> bool {
+        let statuses = || {
+            let schedules = self.checks.iter().filter(|check| check.seeds.is_none());
+            schedules.map(|check| &check.status)
+        };
+        statuses().any(|status| *status == Status::Passed)
+            && statuses().all(|status| matches!(status, Status::Passed | Status::Skipped(_)))
+    }
+
     /// The verdict, once the checks have finished.
     pub fn verdict(&self) -> Option<StepVerdict<'_>> {
         let statuses = || self.checks.iter().map(|check| &check.status);

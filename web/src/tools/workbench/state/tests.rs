@@ -211,7 +211,9 @@ fn merged_changes_become_the_draft_of_the_next_step() {
     tab.type_code(&own);
     tab.send(Open("raft/replication".to_owned()));
     assert_eq!(tab.text(), own);
+    assert!(tab.state.lacks_changes() && !tab.state.is_judged(&tab.workspace));
     tab.send(WorkbenchIntent::MergeChanges);
+    assert!(!tab.state.lacks_changes() && tab.state.is_judged(&tab.workspace));
     assert!(tab.text().contains("onVote(mine)") && tab.text().contains("function onAppendReply"));
     assert!(tab.state.shows(Code::Draft));
     tab.send(Open("raft/election".to_owned()));

@@ -113,11 +113,9 @@ fn summary(Checks { report, phase, .. }: &Checks) -> String {
         Phase::Running if report.is_searching() && 0 < failed => {
             format!("{failed} of {total} checks failed so far. Searching…")
         }
-        Phase::Running if report.is_searching() => {
-            format!(
-                "{} of {total} checks passed so far. Searching…",
-                count(|it| *it == Status::Passed)
-            )
+        // Nearly every bug fails one of these, so the user need not wait for the rest.
+        Phase::Running if failed == 0 && report.has_passed_schedules() => {
+            "✓ The scripted checks passed. The search for rarer faults goes on…".to_owned()
         }
         Phase::Running => "Checking…".to_owned(),
         Phase::Stopped => "Stopped.".to_owned(),

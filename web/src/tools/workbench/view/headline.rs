@@ -5,6 +5,11 @@ use crate::session::CodeError;
 use crate::tools::workbench::state::State;
 use crate::workspace::{Headline, Workspace};
 
+/// Whether a new step has opened with the program of an earlier one, and nothing has run yet.
+pub(super) fn awaits_changes<S: Store>(state: &State<S>, workspace: &Workspace) -> bool {
+    state.waits_for_edit && workspace.session.at_us() == 0 && state.lacks_changes()
+}
+
 pub(super) fn headline<S: Store>(state: &State<S>, workspace: &Workspace) -> Option<Headline> {
     // A syntax error has its mark in the editor, and most are gone with the next few keys.
     if let Some(error) = state.error.as_ref().filter(|error| !error.is_syntax()) {
@@ -24,6 +29,10 @@ pub(super) fn headline<S: Store>(state: &State<S>, workspace: &Workspace) -> Opt
     let (session, pane) = (&workspace.session, workspace.pane());
     if session.player.is_playing() || pane.run.simulation.is_held() {
         return None;
+    }
+    if awaits_changes(state, workspace) {
+        let title = "This step adds to your program.".to_owned();
+        return Some(Headline::Notice { title, detail: "Press “Add the changes” to begin." });
     }
     let step = pane.position().step;
     // At the failure itself, the caption is the sentence of the check, and of a table of grades.
