@@ -53,7 +53,8 @@ test("with Save-Data, the home page fetches only the controls, and a link also i
   await home.done();
   const page = await openSaving({ hash: "scenario=first-put" });
   assert.equal(await system(page).inputValue(), "etcd");
-  assert.deepEqual(withoutControls(page).sort(), ["part.etcd", "part.etcd.registry"]);
+  const sharedBySystems = "part.consensus.etcd.redis.registry.tools.zookeeper";
+  assert.deepEqual(withoutControls(page).sort(), [sharedBySystems, "part.etcd", "part.etcd.registry"]);
   await page.done();
 });
 

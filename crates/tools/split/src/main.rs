@@ -24,12 +24,16 @@ const SMALL_BYTES_MAX: usize = 50_000;
 const PLAYER: &str = "player";
 /// The part that any input needs, and without which the tools and the workbench do not open.
 const CONTROLS: &str = "controls";
+/// The largest part, whose download with the controls is the longest.
+const JAVASCRIPT: &str = "javascript";
 
 /// The modules that become one file.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Group<'a> {
-    /// Those of the player, and all small ones that several parts share.
+    /// Those of the player, and the small ones that the controls or JavaScript share with others.
     Common,
+    /// The small ones that only the other systems and the tools share.
+    Systems,
     /// All others that the controls need.
     Controls,
     /// The one that these parts need.
@@ -38,8 +42,12 @@ enum Group<'a> {
 
 impl<'a> Group<'a> {
     fn of(parts: &BTreeSet<&'a str>, bytes: usize) -> Self {
-        if parts.contains(PLAYER) || 1 < parts.len() && bytes <= SMALL_BYTES_MAX {
+        let is_small_and_shared = 1 < parts.len() && bytes <= SMALL_BYTES_MAX;
+        if parts.contains(PLAYER) {
             Self::Common
+        } else if is_small_and_shared {
+            let is_common = parts.contains(CONTROLS) || parts.contains(JAVASCRIPT);
+            if is_common { Self::Common } else { Self::Systems }
         } else if parts.contains(CONTROLS) {
             Self::Controls
         } else {
