@@ -72,6 +72,7 @@ fn Form(FormProps { run, notice, intent }: &FormProps) -> Html {
         }
     };
     let start = intent.reform(|rows| Intent::Tool(ToolIntent::StartFrom(rows)));
+    let start_empty = start.reform(|_| Vec::new());
     let rows = draft.preview().map(|preview| preview.rows.clone()).unwrap_or_default();
     let onsubmit = start.reform(move |event: SubmitEvent| {
         event.prevent_default();
@@ -92,33 +93,35 @@ fn Form(FormProps { run, notice, intent }: &FormProps) -> Html {
                     { draft.preview().map(|preview| table(preview, predicted)) }
                 </div>
             </div>
-            <div id="given-result" class="given-result" role="status">
-                if let Draft::Refused { reason, confirmed, .. } = &*draft {
-                    { refusal(reason, confirmed.clone(), &set_text) }
-                } else if let Some(notice) = notice {
-                    <p class="dialog-notice">{ notice.clone() }</p>
-                } else if let Some(verdict) = verdict {
-                    { result(verdict, predicted, hooks) }
-                }
-            </div>
-            <p class="given-caveat">{ hooks.scope }</p>
-            <div class="button-row rename-end">
-                <button type="button" id="given-hide" class="button" onclick={toggle_answer}>
-                    { if *is_hidden { "Show the answers" } else { "Hide the answers" } }
-                </button>
-                if !given::rows(run).is_empty() {
-                    <button type="button" class="button" onclick={start.reform(|_| Vec::new())}>
-                        { "Start empty" }
+            <div class="given-end">
+                <div id="given-result" class="given-result" role="status">
+                    if let Draft::Refused { reason, confirmed, .. } = &*draft {
+                        { refusal(reason, confirmed.clone(), &set_text) }
+                    } else if let Some(notice) = notice {
+                        <p class="dialog-notice">{ notice.clone() }</p>
+                    } else if let Some(verdict) = verdict {
+                        { result(verdict, predicted, hooks) }
+                    }
+                </div>
+                <p class="given-caveat">{ hooks.scope }</p>
+                <div class="button-row">
+                    <button type="button" id="given-hide" class="button" onclick={toggle_answer}>
+                        { if *is_hidden { "Show the answers" } else { "Hide the answers" } }
                     </button>
-                }
-                { verdict.and_then(|verdict| show_how(verdict, intent)) }
-                <button
-                    type="submit"
-                    class={classes!("button", (!is_impossible).then_some("primary"))}
-                    disabled={draft.preview().is_none()}
-                >
-                    { if is_impossible { "Start anyway" } else { "Start, paused" } }
-                </button>
+                    if !given::rows(run).is_empty() {
+                        <button type="button" class="button" onclick={start_empty}>
+                            { "Start empty" }
+                        </button>
+                    }
+                    { verdict.and_then(|verdict| show_how(verdict, intent)) }
+                    <button
+                        type="submit"
+                        class={classes!("button", (!is_impossible).then_some("primary"))}
+                        disabled={draft.preview().is_none()}
+                    >
+                        { if is_impossible { "Start anyway" } else { "Start, paused" } }
+                    </button>
+                </div>
             </div>
         </form>
     }
