@@ -46,6 +46,7 @@ pub(crate) struct Options {
 pub(crate) fn export(options: &Options, out: &mut dyn Write) -> Result<(), Failure> {
     let folder = &options.out;
     let Some(name) = &options.deck else {
+        output::progress::stop_reminders();
         let addresses = Addresses { site: options.base.clone(), source: options.source.clone() };
         return write_all(folder, &site::course(&addresses));
     };

@@ -2,6 +2,7 @@
 #![expect(clippy::disallowed_types, reason = "progress is paced by real time")]
 
 use std::io::{self, IsTerminal, Write};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
@@ -12,8 +13,18 @@ const LOG_INTERVAL: Duration = Duration::from_secs(2);
 /// The time without any progress after which [`remind`] prints a line.
 const SILENCE_MAX: Duration = Duration::from_secs(5);
 
+static HAS_REMINDERS: AtomicBool = AtomicBool::new(true);
+
+/// For a command whose caller shows the progress.
+pub(crate) fn stop_reminders() {
+    HAS_REMINDERS.store(false, Ordering::Relaxed);
+}
+
 /// Prints a line, unless the command has shown progress recently.
 pub(crate) fn remind(line: impl FnOnce() -> String) {
+    if !HAS_REMINDERS.load(Ordering::Relaxed) {
+        return;
+    }
     let mut last = last_progress();
     if SILENCE_MAX <= last.get_or_insert_with(Instant::now).elapsed() {
         *last = Some(Instant::now());

@@ -32,6 +32,11 @@ pub(crate) fn compile_command() -> Command {
 pub(crate) fn build() -> TaskResult<Vec<u8>> {
     let estimate = "several minutes the first time, then seconds";
     run_with_progress(&mut compile_command(), "Compiling the JavaScript engine", estimate)?;
+    confined()
+}
+
+/// The content of the file, for the module that [`compile_command`] has left.
+pub(crate) fn confined() -> TaskResult<Vec<u8>> {
     let folder = target_folder().join(TARGET).join("engine");
     let (module, output) = (folder.join("synod_javascript_engine_wasm.wasm"), folder.join(FILE));
     let mut inputs = files_below(&root().join("crates/tools/confine"))?;

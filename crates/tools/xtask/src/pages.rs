@@ -41,6 +41,13 @@ fn folder() -> PathBuf {
     target_folder().join("generated")
 }
 
+/// The cargo command that compiles `synod`.
+pub(crate) fn compile_command() -> Command {
+    let mut build = workspace::without_benchmark("build");
+    build.args(["--bin", "synod"]);
+    build
+}
+
 /// Removes the files of an earlier build, and returns the command that writes them.
 pub(crate) fn export_command(
     program: &Path,
@@ -60,7 +67,7 @@ impl Pages {
     /// Compiles `synod`, and generates the files.
     pub(crate) fn build(addresses: Option<&Addresses<'_>>) -> TaskResult<Self> {
         run_with_progress(
-            workspace::without_benchmark("build").args(["--bin", "synod"]),
+            &mut compile_command(),
             "Compiling synod for the articles",
             "several minutes the first time",
         )?;

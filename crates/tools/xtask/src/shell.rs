@@ -112,25 +112,69 @@ pub(crate) fn run_with_lines(command: &mut Command, mut on_line: impl FnMut(&str
     wait(child, command)
 }
 
-/// A silent command that runs until it exits or is dropped.
-pub(crate) struct Background(Child);
+/// A command that runs until it exits or is dropped.
+pub(crate) struct Background {
+    child: Child,
+    command_line: String,
+}
 
 impl Background {
+    /// Starts it without any output.
     pub(crate) fn start(command: &mut Command) -> TaskResult<Self> {
-        spawn(command.stdout(Stdio::null()).stderr(Stdio::null())).map(Self)
+        let child = spawn(command.stdout(Stdio::null()).stderr(Stdio::null()))?;
+        Ok(Self { child, command_line: format_command(command) })
+    }
+
+    /// Starts it so that it yields the processors to other commands. It prints only errors.
+    pub(crate) fn at_low_priority(command: Command) -> TaskResult<Self> {
+        let command_line = format_command(&command);
+        let mut command = with_low_priority(command);
+        let child = spawn(command.env("CARGO_TERM_QUIET", "true").stdout(Stdio::null()))?;
+        Ok(Self { child, command_line })
+    }
+
+    /// Whether it has ended. An error if it has failed.
+    pub(crate) fn has_ended(&mut self) -> TaskResult<bool> {
+        let command_line = &self.command_line;
+        match self.child.try_wait() {
+            Ok(None) => Ok(false),
+            Ok(Some(status)) if status.success() => Ok(true),
+            Ok(Some(status)) => failure(format!("`{command_line}` failed ({status})")),
+            Err(error) => failure(format!("Cannot wait for `{command_line}`: {error}")),
+        }
     }
 
     /// Waits for its end, and returns whether it has succeeded.
     pub(crate) fn finish(mut self) -> bool {
-        self.0.wait().is_ok_and(|status| status.success())
+        self.child.wait().is_ok_and(|status| status.success())
     }
 }
 
 impl Drop for Background {
     fn drop(&mut self) {
         // It may have exited already.
-        let _exited = self.0.kill().and_then(|()| self.0.wait());
+        let _exited = self.child.kill().and_then(|()| self.child.wait());
     }
+}
+
+#[cfg(windows)]
+fn with_low_priority(mut command: Command) -> Command {
+    use std::os::windows::process::CommandExt;
+    const IDLE_PRIORITY_CLASS: u32 = 0x40;
+    command.creation_flags(IDLE_PRIORITY_CLASS);
+    command
+}
+
+#[cfg(not(windows))]
+#[expect(clippy::needless_pass_by_value, reason = "on Windows, it is the command that returns")]
+fn with_low_priority(command: Command) -> Command {
+    let mut nice = Command::new("nice");
+    nice.args(["-n", "19"]).arg(command.get_program()).args(command.get_args());
+    nice.envs(command.get_envs().filter_map(|(name, value)| Some((name, value?))));
+    if let Some(folder) = command.get_current_dir() {
+        nice.current_dir(folder);
+    }
+    nice
 }
 
 /// The standard output of a command; `None` if it cannot be started or fails.
@@ -186,4 +230,23 @@ pub(crate) fn file_error(path: &Path, error: &std::io::Error) -> Failure {
 fn format_command(command: &Command) -> String {
     let parts = std::iter::once(command.get_program()).chain(command.get_args());
     parts.map(|word| word.to_string_lossy()).collect::<Vec<_>>().join(" ")
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use super::*;
+
+    fn end_of(script: &str) -> TaskResult<bool> {
+        let mut shell = command("sh", &["-c", script]);
+        shell.env("GIVEN", "yes");
+        let mut process = Background::at_low_priority(shell)?;
+        process.child.wait().unwrap();
+        process.has_ended()
+    }
+
+    #[test]
+    fn low_priority_keeps_the_command_and_its_status() {
+        assert!(end_of("test $(nice) = 19 && test $GIVEN = yes && test -f Trunk.toml").unwrap());
+        assert!(end_of("exit 3").unwrap_err().0.starts_with("`sh -c exit 3` failed"));
+    }
 }

@@ -80,39 +80,66 @@ fn build_with_engine(profile: Profile, folder: &Path, pages: Option<&Pages>) -> 
 }
 
 /// A site of `cargo xtask serve`. It works at once, and gets its engine and its articles later.
-pub(crate) struct ServedSite(Bindings);
+pub(crate) struct ServedSite {
+    folder: PathBuf,
+    profile: Profile,
+    bindings: Bindings,
+    pages: Option<Pages>,
+}
 
 impl ServedSite {
     /// Builds the page, and replaces the content of a folder with it.
-    pub(crate) fn build(profile: Profile, folder: &Path) -> TaskResult<Self> {
-        let bindings = build_program(profile)?;
-        clear(folder)?;
-        finish(&template()?, &bindings, None, folder)?;
-        Ok(Self(bindings))
+    pub(crate) fn build(profile: Profile, folder: PathBuf) -> TaskResult<Self> {
+        let site = Self { folder, profile, bindings: build_program(profile)?, pages: None };
+        clear(&site.folder)?;
+        site.write()?;
+        Ok(site)
     }
 
-    /// Builds the engine, and completes the site in that folder.
-    pub(crate) fn add_engine(&mut self, folder: &Path) -> TaskResult {
-        let engine = engine::build()?;
-        // A page that was opened in the meantime waits for this file, and must not read half of it.
-        let (partial, awaited) = (folder.join("partial"), folder.join(engine::FILE));
-        write(&partial, &engine)?;
-        fs::rename(&partial, &awaited).map_err(|error| file_error(&awaited, &error))?;
-        self.0.engine = Some(engine);
-        finish(&template()?, &self.0, None, folder)
+    /// Builds the program again, and removes the files of earlier builds.
+    pub(crate) fn rebuild(&mut self) -> TaskResult {
+        self.set_program(self.profile)?;
+        clear(&self.folder)?;
+        self.write()
     }
 
-    /// Gives the site an optimised program. The files of the draft stay in that folder, because a
-    /// page that is open may still ask for them.
-    pub(crate) fn optimise(&mut self, folder: &Path) -> TaskResult {
-        let optimised = build_program(Profile::Serve)?;
-        self.0 = Bindings { engine: self.0.engine.take(), ..optimised };
-        finish(&template()?, &self.0, None, folder)
+    /// Gives the site an optimised program. The files of the draft stay, because a page that is open
+    /// may still ask for them.
+    pub(crate) fn optimise(&mut self) -> TaskResult {
+        self.set_program(Profile::Serve)?;
+        self.write()
     }
 
-    /// Adds the generated pages to the site in that folder.
-    pub(crate) fn add_pages(&self, pages: &Pages, folder: &Path) -> TaskResult {
-        finish(&template()?, &self.0, Some(pages), folder)
+    fn set_program(&mut self, profile: Profile) -> TaskResult {
+        let built = build_program(profile)?;
+        self.bindings = Bindings { engine: self.bindings.engine.take(), ..built };
+        self.profile = profile;
+        Ok(())
+    }
+
+    /// Returns whether this engine is new.
+    pub(crate) fn set_engine(&mut self, engine: Vec<u8>) -> TaskResult<bool> {
+        if self.bindings.engine.as_ref() == Some(&engine) {
+            return Ok(false);
+        }
+        self.bindings.engine = Some(engine);
+        self.write()?;
+        Ok(true)
+    }
+
+    pub(crate) fn set_pages(&mut self, pages: Pages) -> TaskResult {
+        self.pages = Some(pages);
+        self.write()
+    }
+
+    fn write(&self) -> TaskResult {
+        if let Some(engine) = &self.bindings.engine {
+            // A page that was opened before the engine waits for this file, and must not read half of it.
+            let (partial, awaited) = (self.folder.join("partial"), self.folder.join(engine::FILE));
+            write(&partial, engine)?;
+            fs::rename(&partial, &awaited).map_err(|error| file_error(&awaited, &error))?;
+        }
+        finish(&template()?, &self.bindings, self.pages.as_ref(), &self.folder)
     }
 }
 
@@ -164,7 +191,7 @@ pub(crate) fn compile_command(profile: Profile) -> Command {
 /// Compiles the Wasm module, and returns its path.
 fn compile(profile: Profile) -> TaskResult<PathBuf> {
     let estimate = match profile {
-        Profile::Draft => "two or three minutes",
+        Profile::Draft => "two or three minutes the first time, less after a change",
         Profile::Serve => "a few minutes the first time, less after a change",
         Profile::Release | Profile::Web => "several minutes",
     };
