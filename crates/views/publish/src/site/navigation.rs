@@ -6,8 +6,8 @@ use maud::{Markup, html};
 
 use super::{ARTICLES, Addresses, PAGE, TEACHERS};
 
-/// The table of the manual's pages, in the repository.
-const MANUAL: &str = "README.md#manual";
+/// The index of the manual, in the repository.
+const MANUAL: &str = "docs/README.md";
 
 /// The header of a page. That of an article also has the address of its slides.
 pub(super) fn header(trail: &Markup, slides: Option<String>) -> Markup {
