@@ -7,6 +7,7 @@ mod slide_run;
 pub mod slider;
 pub mod stops;
 mod target;
+pub mod tasks;
 
 use playback::Simulation;
 use run_format::deck::{self, Content, Deck, Slide, StripLane, Table};

@@ -1,68 +1,37 @@
 //! Every task of a scenario or a deck has a solution and a failure, which the run tells apart.
 
-use playback::{Seek, TargetEvent};
+use playback::Seek;
 use run_format::deck::Content;
-use run_format::{Action, SavedRun, duration, file};
+use run_format::{Action, SavedRun, file};
 use synod_catalog::SYSTEMS;
-use synod_catalog::decks::{seek_pause_point, seek_time};
+use synod_catalog::decks::seek_pause_point;
+use synod_catalog::decks::tasks::{self, Attempt};
 use view_model::{Task, TaskState};
 
 use crate::harness::{Sim, course};
 
-/// Commands, each with its delay from the start of the task.
-type Attempt = &'static [(&'static str, &'static str)];
-
-/// A solution and a plausible mistake for each task, by the name of its scenario or the title of
-/// its slide.
-const ATTEMPTS: &[(&str, Attempt, Attempt)] = &[
-    (
-        "task-leader-returns",
-        &[("0us", "crash leader"), ("1s", "restart crashed")],
-        &[("0us", "crash leader")],
-    ),
-    ("task-lose-a-write", &[("0us", "partition minority c1")], &[("0us", "crash follower")]),
-    (
-        "task-lose-a-write-of-five",
-        &[("0us", "partition minority c1")],
-        &[("0us", "crash follower")],
-    ),
-    (
-        "Exercise: extend a lease without a keep-alive",
-        &[("0us", "crash s1")],
-        &[("0us", "crash s2")],
-    ),
-    (
-        "Exercise: break Redlock",
-        &[("0us", "crash s3"), ("1s", "restart s3")],
-        &[("0us", "crash s3")],
-    ),
-    ("Exercise: fool the failure detector", &[("0us", "pause i3")], &[("0us", "crash i3")]),
-    ("Exercise: restore the service", &[("0us", "restart s4")], &[("0us", "crash s5")]),
-    ("Lose a value", &[("0us", "crash a2")], &[("0us", "crash a1")]),
-    ("Is half enough?", &[("0us", "partition s1 s2 c1")], &[("0us", "isolate s4")]),
-    ("Charge Alice twice", &[("0us", "crash s1")], &[("0us", "crash s2")]),
-    ("Save the lock", &[("0us", "isolate s1")], &[("0us", "crash s3")]),
-    ("Exercise: get the other value chosen", &[("0us", "crash a1")], &[("0us", "crash a2")]),
-    (
-        "Exercise: a stale read without a lease",
-        &[("0us", "partition s1 c1")],
-        &[("0us", "crash s3")],
-    ),
-    (
-        "Exercise: make a client accept a wrong result",
-        &[("0us", "s1 byzantine wrong-reply"), ("0us", "s2 byzantine wrong-reply")],
-        &[("0us", "crash s2"), ("0us", "crash s3")],
-    ),
-    (
-        "Exercise: elect the server with the lowest id",
-        &[("0us", "crash s3"), ("1s", "crash s2"), ("1s", "restart s3")],
-        &[("0us", "crash s3")],
-    ),
-    ("task-third-in-line", &[("0us", "crash c1"), ("0us", "crash c2")], &[("0us", "crash c1")]),
-    ("Task: abort a transfer that all want", &[("0us", "isolate s3")], &[("0us", "crash s3")]),
-    ("Task: keep the reply waiting", &[("0us", "isolate s1")], &[("0us", "crash s1")]),
-    ("Task: a stale read", &[("0us", "cut s1 s3")], &[("0us", "crash s3")]),
-    ("Task: fool SWIM", &[("0us", "pause s2")], &[("0us", "cut s1 s2")]),
+/// A plausible mistake for each task, by the name of its scenario or the title of its slide.
+const MISTAKES: &[(&str, Attempt)] = &[
+    ("task-leader-returns", &[(0, "crash leader")]),
+    ("task-lose-a-write", &[(0, "crash follower")]),
+    ("task-lose-a-write-of-five", &[(0, "crash follower")]),
+    ("Exercise: extend a lease without a keep-alive", &[(0, "crash s2")]),
+    ("Exercise: break Redlock", &[(0, "crash s3")]),
+    ("Exercise: fool the failure detector", &[(0, "crash i3")]),
+    ("Exercise: restore the service", &[(0, "crash s5")]),
+    ("Lose a value", &[(0, "crash a1")]),
+    ("Is half enough?", &[(0, "isolate s4")]),
+    ("Charge Alice twice", &[(0, "crash s2")]),
+    ("Save the lock", &[(0, "crash s3")]),
+    ("Exercise: get the other value chosen", &[(0, "crash a2")]),
+    ("Exercise: a stale read without a lease", &[(0, "crash s3")]),
+    ("Exercise: make a client accept a wrong result", &[(0, "crash s2"), (0, "crash s3")]),
+    ("Exercise: elect the server with the lowest id", &[(0, "crash s3")]),
+    ("task-third-in-line", &[(0, "crash c1")]),
+    ("Task: abort a transfer that all want", &[(0, "crash s3")]),
+    ("Task: keep the reply waiting", &[(0, "crash s1")]),
+    ("Task: a stale read", &[(0, "crash s3")]),
+    ("Task: fool SWIM", &[(0, "cut s1 s2")]),
 ];
 
 /// The runs of all scenarios, and those that a deck defines, each with its name.
@@ -86,18 +55,9 @@ fn attempt(run: &SavedRun, commands: Attempt) -> (Sim, Task) {
         run.script[..=index].iter().filter(|it| it.is_pause_point()).count(),
     );
     assert!(sim.0.script().withholds_diagnosis(), "{}", run.title);
-    let start_us = sim.now();
-    for (delay, command) in commands {
-        seek_time(&mut sim.0, start_us + duration::parse_us(delay).unwrap());
-        sim.intervene(command);
-    }
-    loop {
-        let task = sim.0.script().task().expect("the task has a goal");
-        if task.state != TaskState::Open {
-            return (sim, task);
-        }
-        sim.0.seek(Seek::Until(TargetEvent::Action(task.goal), task.deadline_us), u32::MAX);
-    }
+    let mut sim = Sim::open(run);
+    let task = tasks::attempt(&mut sim.0, commands).expect("the attempt gets a verdict");
+    (sim, task)
 }
 
 #[test]
@@ -105,9 +65,11 @@ fn attempt(run: &SavedRun, commands: Attempt) -> (Sim, Task) {
 fn tasks_have_solution_and_failure() {
     let mut tested = 0;
     for (name, run) in runs_with_task() {
-        let found = ATTEMPTS.iter().find(|(slug, ..)| *slug == name);
-        let (_, solution, mistake) =
-            found.unwrap_or_else(|| panic!("add {name} to `ATTEMPTS` in {}", file!()));
+        let found = MISTAKES.iter().find(|(slug, _)| *slug == name);
+        let (_, mistake) =
+            found.unwrap_or_else(|| panic!("add {name} to `MISTAKES` in {}", file!()));
+        let solution = tasks::solution(&run)
+            .unwrap_or_else(|| panic!("add “{}” to `SOLUTIONS` in decks/tasks.rs", run.title));
         assert_eq!(attempt(&run, solution).1.state, TaskState::Solved, "{name}");
         let [idle, mistaken] = [&[], *mistake].map(|commands| {
             let (sim, task) = attempt(&run, commands);
@@ -117,7 +79,7 @@ fn tasks_have_solution_and_failure() {
         assert!(idle != mistaken && mistaken.ends_with('.'), "{name}: {mistaken}");
         tested += 1;
     }
-    assert_eq!(tested, ATTEMPTS.len());
+    assert_eq!(tested, MISTAKES.len());
 }
 
 #[test]
@@ -128,7 +90,7 @@ fn failure_names_its_reason() {
         ("task-lose-a-write", "Every invariant still holds."),
         ("task-third-in-line", "c3 still waits for this: The deletion of /"),
     ] {
-        let (.., mistake) = ATTEMPTS.iter().find(|(slug, ..)| *slug == name).unwrap();
+        let (_, mistake) = MISTAKES.iter().find(|(slug, _)| *slug == name).unwrap();
         let (sim, task) = attempt(&crate::harness::scenario(name), mistake);
         let found = sim.0.script().failure_reason(&task);
         assert!(found.contains(reason), "{found}");

@@ -3,8 +3,11 @@
 pub(crate) mod screen;
 mod stack;
 
+use std::ops::Range;
+
+use catalog::decks::slider::Outcome;
 use catalog::decks::stops::{Counter, Stop, Walk};
-use catalog::decks::{Runs, pause_points_reached, seek_cover, seek_time, topic};
+use catalog::decks::{Runs, pause_points_reached, seek_cover, seek_time, tasks, topic};
 use playback::Simulation;
 use render::layout;
 use render::svg::{Theme, paint, paint_figure, paint_screen, paint_table_alone, with_notice};
@@ -14,7 +17,7 @@ use scene::geometry::to_f64;
 use scene::{Panel, Scene, Window};
 use strip::{Density, Strip};
 use system_api::ThumbnailView;
-use view_model::{ActionStatus, Frame, Topic};
+use view_model::{ActionStatus, Frame, TaskState, Topic};
 
 use crate::run_label;
 
@@ -119,6 +122,15 @@ impl SlidePlayer {
         let strip = slide.strip.filter(|lane| *lane != StripLane::None);
         let strip = strip.map(|_| StripChoice { topic: topic(slide), start_us: slide.start_us });
         Some(Self { runs, view: slide.view, strip, walk })
+    }
+
+    /// The slide at the goal of its task, if that has a known solution.
+    pub(crate) fn solved(slide: &Slide) -> Option<Self> {
+        let mut player = Self::open(slide)?;
+        let solution = tasks::solution(&player.runs.first)?;
+        let task = tasks::attempt(player.simulation(), solution)?;
+        player.add_implied_strip(slide);
+        (task.state == TaskState::Solved).then_some(player)
     }
 
     /// Adds the strip that the page gives a slider and a comparison without being asked.
@@ -247,6 +259,24 @@ impl StripChoice {
         let range_us = self.start_us..lanes.end_us;
         (!range_us.is_empty()).then(|| Strip::of_run(lanes, self.topic.clone(), range_us))
     }
+}
+
+/// The strips of the runs with one value of a slider, on the time axis that all values share.
+pub(crate) fn slider_strips(
+    runs: &Runs,
+    outcome: &Outcome,
+    range_us: &Range<u64>,
+    width: f64,
+) -> Picture {
+    let (first, second) = runs.open().expect("every run of a slider has opened before");
+    let draw = |mut simulation: Simulation| {
+        seek_time(&mut simulation, outcome.end_us);
+        let lanes = simulation.timeline().lanes();
+        let strip = Strip::of_run(lanes, outcome.topic.clone(), range_us.clone());
+        (!strip.is_empty()).then(|| draw_strip(strip, &simulation, Room::column(width)))
+    };
+    let images = std::iter::once(first).chain(second).filter_map(draw).collect();
+    Picture { label: String::new(), images }
 }
 
 /// The strip of the outcome of a fault, from its stop on.

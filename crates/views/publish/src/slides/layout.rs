@@ -7,7 +7,7 @@ use scene::Scene;
 use scene::geometry::{Rect, to_f64};
 
 use super::page::{Image, LINK_AREA, Page, Paragraph, Role, SIZE, Style, TextBox};
-use crate::player::{PRINT_THEME, Room, SlidePlayer};
+use crate::player::{PRINT_THEME, Picture, Room, SlidePlayer};
 
 const MARGIN: f64 = 32.0;
 const WIDTH: f64 = SIZE.0 - 2.0 * MARGIN;
@@ -34,6 +34,34 @@ pub(super) fn list(title: &str, paragraphs: Vec<Paragraph>) -> Page {
         TextBox::fit(Role::Title, TITLE_AREA, 26, vec![Paragraph::new(title, Style::Strong)]);
     let texts = vec![title, TextBox::fit(Role::Body, BODY_AREA, 22, paragraphs)];
     Page { texts, ..Page::default() }
+}
+
+/// The width of the text in a row of [`illustrated_list`], and that of its picture in CSS pixels.
+const ITEM_WIDTH: f64 = 0.42 * WIDTH;
+pub(super) const ITEM_PICTURE_WIDTH: f64 = (WIDTH - ITEM_WIDTH - GAP) / ZOOM;
+
+/// A page with a row for each item: its text, and beside it its picture.
+pub(super) fn illustrated_list(title: &str, items: Vec<(Paragraph, Picture)>) -> Page {
+    let title =
+        TextBox::fit(Role::Title, TITLE_AREA, 26, vec![Paragraph::new(title, Style::Strong)]);
+    let mut page = Page { texts: vec![title], ..Page::default() };
+    let height = CONTENT_AREA.height / to_f64(items.len());
+    for (index, (paragraph, picture)) in items.into_iter().enumerate() {
+        let row = Rect { y: CONTENT_AREA.y + to_f64(index) * height, height, ..CONTENT_AREA };
+        if !picture.images.is_empty() {
+            let area = Rect { x: row.x + ITEM_WIDTH + GAP, width: WIDTH - ITEM_WIDTH - GAP, ..row };
+            let description = format!("The run over time. {}", paragraph.text);
+            let svg = svg::document(picture.size(), &PRINT_THEME, &description, &picture.stacked());
+            page.images.push(Image { area: centred(picture.size(), area), svg, description });
+        }
+        let area = Rect { width: ITEM_WIDTH, height: height - GAP / 2.0, ..row };
+        page.texts.push(TextBox::fit(Role::Answer, area, 17, vec![paragraph]));
+    }
+    let size = page.texts[1..].iter().map(|text| text.size).min();
+    for text in &mut page.texts[1..] {
+        text.size = size.unwrap_or(text.size);
+    }
+    page
 }
 
 pub(super) fn footer(text: String) -> TextBox {

@@ -71,7 +71,7 @@ pub enum Role {
     Cell,
     /// One choice of a question.
     Choice,
-    /// The answer to a question.
+    /// The answer to a question, or the outcome of a value of a slider.
     Answer,
     /// Lines of a program.
     Code,

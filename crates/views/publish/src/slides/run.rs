@@ -1,6 +1,6 @@
 //! The pages of a slide with a run: its stops, its answers, and the outcomes of its slider.
 
-use catalog::decks::slider::{Outcome, SliderRuns, Value};
+use catalog::decks::slider::SliderRuns;
 use catalog::decks::stops::{Counter, Stop};
 use catalog::decks::{self, seek_time};
 use run_format::Action;
@@ -11,7 +11,7 @@ use scene::geometry::to_f64;
 use super::layout::{self, Row};
 use super::page::{Page, Paragraph, Role, Style};
 use crate::listing::Excerpt;
-use crate::player::SlidePlayer;
+use crate::player::{SlidePlayer, slider_strips};
 use crate::rules::ShownRule;
 
 /// A run that is being played from stop to stop.
@@ -115,8 +115,14 @@ impl RunPages {
 
     /// A page that repeats a question, with its answer.
     fn add_answer(&mut self, question: &Action) {
+        let title = Paragraph::new(&question.question, Style::Strong);
         let row = vec![(Role::Answer, answer(question))];
-        self.add_page(Paragraph::new(&question.question, Style::Strong), row);
+        let solved = if question.is_task() { SlidePlayer::solved(&self.slide) } else { None };
+        let Some(mut solved) = solved else { return self.add_page(title, row) };
+        // No link leads to the goal, so the page belongs to the stop of the task.
+        let (stop, task) = self.pages.last().expect("the task has its page");
+        let page = Page { link: task.link.clone(), ..layout::stop("", title, row, &mut solved) };
+        self.pages.push((*stop, page));
     }
 
     fn add_page(&mut self, title: Paragraph, row: Row) {
@@ -220,11 +226,18 @@ fn speaker_answer(question: &Action) -> String {
 /// The outcome of each value of a slide's slider.
 fn outcomes(slide: &Slide) -> Option<Page> {
     let slider = SliderRuns::of(slide).ok()??;
-    let item = |(value, outcome): (&Value, Outcome)| {
-        Paragraph::new(format!("{}: {}", value.label, outcome.text()), Style::Bullet)
-    };
-    let items = slider.values.iter().zip(slider.outcomes()).map(item).collect();
-    Some(layout::list(&format!("{}: the same run with each value", slider.label), items))
+    let range_us = slide.start_us..slider.end_us();
+    let mut items = Vec::new();
+    for (index, outcome) in slider.outcomes().iter().enumerate() {
+        let text = format!("{}: {}", slider.values[index].label, outcome.text());
+        let runs = slider.replay(index, outcome);
+        let strips = slider_strips(&runs, outcome, &range_us, layout::ITEM_PICTURE_WIDTH);
+        items.push((Paragraph::new(text, Style::Plain), strips));
+    }
+    Some(layout::illustrated_list(
+        &format!("{}: the same run with each value", slider.label),
+        items,
+    ))
 }
 
 /// The texts that are not empty, with a separator.

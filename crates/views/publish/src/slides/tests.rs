@@ -171,7 +171,18 @@ fn run_without_stops_and_slider_get_a_page_each() {
                 run = { system = 'raft', title = 'Plain', until = '500ms' }";
     let builder = build(deck, SITE);
     assert_eq!(titles(&builder), ["Plain", "Servers: the same run with each value"]);
-    assert_eq!(builder.pages()[1].texts[1].paragraphs.len(), 2);
+    let outcomes = &builder.pages()[1];
+    let values = outcomes.texts[1..3].iter().map(|text| &text.paragraphs[0].text[..2]);
+    assert_eq!((values.collect::<Vec<_>>(), outcomes.images.len()), (vec!["3:", "5:"], 2));
+}
+
+#[test]
+fn solution_shows_the_solved_run() {
+    let builder = build("deck = 1\n[[slide]]\nscenario = 'task-leader-returns'", SITE);
+    let [.., task, solution] = builder.pages() else { panic!("a task has two pages") };
+    assert!(shown(solution).contains("A solution"));
+    assert_ne!(task.images[0].description, solution.images[0].description);
+    assert_eq!(task.link, solution.link);
 }
 
 #[test]
