@@ -22,7 +22,7 @@ pub const fn invariant(
     statement: &'static str,
     source: &'static str,
 ) -> InvariantBuilder {
-    let property = Property { name, statement, source };
+    let property = Property { name, statement, source, reply_flaw: None };
     InvariantBuilder { property, assumption: None, depends_on: ChangeSet::ALL }
 }
 
@@ -42,6 +42,11 @@ impl InvariantBuilder {
     /// Makes the guarantee conditional. See [`Finding::because`].
     pub const fn assuming(self, assumption: &'static str) -> Self {
         Self { assumption: Some(assumption), ..self }
+    }
+
+    /// Gives the words that follow a client's result in the picture, if that reply is the violation.
+    pub const fn with_reply_flaw(self, flaw: &'static str) -> Self {
+        Self { property: Property { reply_flaw: Some(flaw), ..self.property }, ..self }
     }
 
     /// Skips the check after steps that change none of these parts. See [`Monitor::depends_on`].

@@ -120,7 +120,7 @@ pub trait Presentation {
         Vec::new()
     }
     /// The named sets of nodes that the stage outlines, such as quorums.
-    fn sets(&self, _: &Observed) -> Vec<ActorSet> {
+    fn sets(&self, _: &World<Cluster>, _: &Observed) -> Vec<ActorSet> {
         Vec::new()
     }
     /// What the consoles printed in the latest step, which had these events.

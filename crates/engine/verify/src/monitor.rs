@@ -17,6 +17,8 @@ pub struct Property {
     pub statement: &'static str,
     /// Its source: `Raft figure 3`.
     pub source: &'static str,
+    /// What is wrong with a reply that violates it, in a few words: `applied twice`.
+    pub reply_flaw: Option<&'static str>,
 }
 
 /// Checks one property.

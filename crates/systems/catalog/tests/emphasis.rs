@@ -56,7 +56,7 @@ fn stale_read_is_red_until_the_next_request() {
         sim.seek(Seek::Step);
     }
     let [(client, text)] = &red_lines(&mut sim)[..] else { panic!("one result is wrong") };
-    assert!(client == "c1" && text.starts_with('✕') && text.ends_with('1'), "{client}: {text}");
+    assert!(client == "c1" && text.ends_with("1 (stale)"), "{client}: {text}");
     sim.intervene("c1 get y");
     sim.run_for(1_000);
     assert_eq!(red_lines(&mut sim), []);

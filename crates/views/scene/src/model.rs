@@ -189,6 +189,13 @@ impl Actor {
         let lines = self.state.iter().map(|line| line.text.as_str());
         lines.chain(self.caption.iter().filter(|_| self.state.is_empty()))
     }
+
+    /// What its label says besides its name and its role.
+    pub fn facts(&self) -> Vec<String> {
+        let texts = self.state_texts().chain([&*self.headline, &*self.alert]);
+        let texts = texts.filter(|text| !text.is_empty()).map(str::to_owned);
+        texts.chain(self.tally.as_ref().map(Tally::describe)).collect()
+    }
 }
 
 /// One line of state beside a node: `promised 2.2`.

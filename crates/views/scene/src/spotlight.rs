@@ -49,6 +49,8 @@ pub struct Spotlight {
     pub subjects: Vec<Subject>,
     /// The parts that neither stand out nor recede, such as the receivers of a subject message.
     pub context: Vec<Subject>,
+    /// The roles and the [facts](Actor::facts) of subjects that the sentence names.
+    pub facts: Vec<(ActorId, String)>,
 }
 
 /// How prominently a part of the picture is drawn.

@@ -130,7 +130,7 @@ pub(crate) fn gauge(bar: &GaugeBar, ids: [String; 2], thumbnail_us: Option<u64>)
                 text-anchor={bar.anchor.svg_value()}
                 x={number(bar.at.x)}
                 y={number(bar.at.y)}
-                font-size={number(Face::Note.size())}
+                font-size={number(bar.size)}
             >
                 if let Some(at_us) = thumbnail_us { { bar.reading(at_us) } }
             </text>

@@ -6,6 +6,7 @@
 //!
 //! Invariant: every subject is in the scene, and a question has only the subjects that it names.
 
+mod facts;
 mod lookup;
 mod messages;
 mod names;
@@ -17,7 +18,7 @@ mod words;
 use std::ops::Range;
 
 use run_format::Focus;
-use scene::{Panel, Scene, Spotlight, Subject, Tone};
+use scene::{ActorId, Panel, Scene, Spotlight, Subject, Tone};
 use sim::Sentence;
 
 pub use self::names::names;
@@ -29,11 +30,16 @@ pub struct Mention {
     pub range: Range<usize>,
     /// What it names; never empty.
     pub subjects: Vec<Subject>,
+    /// The term of an entry that it names by its content. Other logs may have another entry there.
+    term: Option<u64>,
 }
 
 impl Mention {
     /// The colour of its subjects, if they share one.
     pub fn tone(&self, scene: &Scene) -> Tone {
+        if let Some(term) = self.term {
+            return Tone::Term(term);
+        }
         let mut tones = self.subjects.iter().filter_map(|subject| tone(subject, scene));
         let first = tones.next().unwrap_or_default();
         if tones.all(|tone| tone == first) { first } else { Tone::Plain }
@@ -68,8 +74,8 @@ pub enum Cue {
     Caption(String),
     /// What a question names. Anything that it only implies could be the answer.
     Question(String),
-    /// The author's choice.
-    Focus(Vec<Focus>),
+    /// The author's choice, and the caption or the question.
+    Focus(Vec<Focus>, String),
 }
 
 impl Cue {
@@ -85,15 +91,21 @@ impl Cue {
                 }
                 with_ends(spotlight, scene)
             }
-            Self::Focus(focus) => {
+            Self::Focus(focus, _) => {
                 of_subjects(focus.iter().flat_map(|it| lookup::focus(it, scene)), scene)
             }
         }
     }
 
+    /// The texts on the labels of the nodes in a spotlight that the cue's own words name.
+    pub(crate) fn facts(&self, spotlight: &Spotlight, scene: &Scene) -> Vec<(ActorId, String)> {
+        let (Self::Caption(text) | Self::Question(text) | Self::Focus(_, text)) = self;
+        facts::named(text, spotlight, scene)
+    }
+
     /// Labels the heartbeats that a `focus` names. Without a label they are too faint to point at.
     pub(crate) fn label_heartbeats(&self, scene: &mut Scene) {
-        let Self::Focus(_) = self else { return };
+        let Self::Focus(..) = self else { return };
         let subjects = self.spotlight(scene).subjects;
         for packet in &mut scene.packets {
             if packet.tag.is_empty() && subjects.contains(&messages::subject(packet)) {
@@ -104,7 +116,7 @@ impl Cue {
 
     /// The names in a `focus` that stand for nothing in this scene.
     pub fn unmatched(&self, scene: &Scene) -> Vec<&Focus> {
-        let Self::Focus(focus) = self else { return Vec::new() };
+        let Self::Focus(focus, _) = self else { return Vec::new() };
         focus
             .iter()
             .filter(|name| **name != Focus::NextIndex && lookup::focus(name, scene).is_empty())
@@ -119,7 +131,7 @@ pub fn references(sentence: &Sentence, scene: &Scene) -> Vec<Mention> {
         let subjects = lookup::reference(reference, scene);
         let is_free = mentions.last().is_none_or(|last| last.range.end <= range.start);
         if is_free && !subjects.is_empty() {
-            mentions.push(Mention { range: range.clone(), subjects });
+            mentions.push(Mention { range: range.clone(), subjects, term: None });
         }
     }
     mentions

@@ -6,7 +6,7 @@ use std::collections::VecDeque;
 use protocol::{Micros, NodeId};
 use sim::{ActiveFaults, Event, World};
 use system_api::{Cluster, Evidence, Message, Node};
-use verify::linearizability::{HasHistory, HistoryEvent};
+use verify::linearizability::{Completion, HasHistory, HistoryEvent, Operation};
 
 use crate::observe::replay::Moment;
 
@@ -35,7 +35,7 @@ pub(crate) struct Finding {
 struct CallEvent {
     step: u64,
     client: NodeId,
-    is_reply: bool,
+    event: HistoryEvent,
 }
 
 impl EvidenceLog {
@@ -64,15 +64,40 @@ impl EvidenceLog {
         if self.calls.len() == FINDINGS_MAX {
             self.calls.pop_front();
         }
-        let is_reply = matches!(event, HistoryEvent::Complete(_));
-        self.calls.push_back(CallEvent { step: world.steps(), client, is_reply });
+        self.calls.push_back(CallEvent { step: world.steps(), client, event });
     }
 
     /// The step of a client's last reply within this many steps, unless it has made a request since.
     pub(crate) fn last_reply(&self, client: NodeId, steps: u64) -> Option<u64> {
+        let last = self.recent_calls(steps).find(|call| call.client == client)?;
+        matches!(last.event, HistoryEvent::Complete(_)).then_some(last.step)
+    }
+
+    /// Whether a client's reply in this step is to a read, and has a value after which another was
+    /// written.
+    pub(crate) fn has_read_old_value(&self, client: NodeId, step: u64) -> bool {
+        let mut own = self.recent_calls(step).filter(|call| call.client == client);
+        let (Some(reply), Some(request)) = (own.next(), own.next()) else { return false };
+        let (
+            HistoryEvent::Invoke(key, Operation::Read),
+            HistoryEvent::Complete(Completion::Ok(Some(result))),
+        ) = (&request.event, &reply.event)
+        else {
+            return false;
+        };
+        let mut written = self.recent_calls(request.step).filter_map(|call| {
+            let HistoryEvent::Invoke(own, Operation::Write(value)) = &call.event else {
+                return None;
+            };
+            (own == key).then_some(value)
+        });
+        written.next().is_some_and(|latest| latest != result) && written.any(|old| old == result)
+    }
+
+    /// The latest requests and replies within this many steps, newest first.
+    fn recent_calls(&self, steps: u64) -> impl Iterator<Item = &CallEvent> {
         let end = self.calls.partition_point(|call| call.step <= steps);
-        let mut recent = self.calls.range(..end).rev().take(RECENT_MAX);
-        recent.find(|call| call.client == client).filter(|call| call.is_reply).map(|call| call.step)
+        self.calls.range(..end).rev().take(RECENT_MAX)
     }
 
     /// Records a new step that may have changed the faults.

@@ -87,8 +87,9 @@ fn earlier_step(timeline: &Timeline) -> Option<u64> {
     (previous.step < timeline.playhead().steps()).then_some(previous.step)
 }
 
-/// Turns the result of a client red, if that reply has violated an invariant. A later reply may rest
-/// on the violation, so it loses its green.
+/// Turns the result of a client red and says what is wrong with it, if that reply has violated an
+/// invariant. A cross would pass for a refusal. A later reply may rest on the violation, so it loses
+/// its green.
 fn mark_wrong_results(scene: &mut Scene, timeline: &Timeline) {
     let playhead = timeline.playhead();
     let violations = playhead.run.violations();
@@ -104,9 +105,9 @@ fn mark_wrong_results(scene: &mut Scene, timeline: &Timeline) {
         if violations.iter().any(|violation| violation.step == step) {
             let last_line = actor.state.pop().map(|line| line.text);
             let result = last_line.or_else(|| actor.caption.iter().last().map(str::to_owned));
-            actor
-                .state
-                .extend(result.map(|text| StateLine::strong(format!("✕ {text}"), Tone::Bad)));
+            let flaw = reply_flaw(NodeId(actor.id), step, timeline);
+            let marked = result.map(|text| format!("{text} ({flaw})"));
+            actor.state.extend(marked.map(|text| StateLine::strong(text, Tone::Bad)));
             actor.tone = Tone::Bad;
         } else if first.step < step && actor.tone == Tone::Good {
             actor.tone = Tone::Plain;
@@ -114,6 +115,17 @@ fn mark_wrong_results(scene: &mut Scene, timeline: &Timeline) {
                 result.tone = Tone::Plain;
             }
         }
+    }
+}
+
+/// What is wrong with the reply that a client got in a step with a violation.
+fn reply_flaw(client: NodeId, step: u64, timeline: &Timeline) -> &'static str {
+    let violations = timeline.playhead().run.violations();
+    let mut of_step = violations.iter().filter(|violation| violation.step == step);
+    match of_step.find_map(|violation| violation.invariant.reply_flaw) {
+        Some(flaw) => flaw,
+        None if timeline.history().evidence.has_read_old_value(client, step) => "stale",
+        None => "wrong",
     }
 }
 

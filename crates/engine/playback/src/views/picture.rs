@@ -37,7 +37,7 @@ impl<'a> Picture<'a> {
             backlogs,
             dropped: self.dropped(),
             links: self.links(),
-            sets: self.system.sets(self.run.observed()),
+            sets: self.system.sets(world, self.run.observed()),
             epoch_name: self.system.spec().texts.epoch_name,
             roles: self.system.spec().texts.roles,
             notice: bug.map_or(String::new(), |bug| format!("Injected bug: {}", bug.label)),

@@ -124,7 +124,7 @@ impl Presentation for UserNode {
         logs.into_iter().chain(panels::states(world).map(Panel::Grid)).collect()
     }
 
-    fn sets(&self, observed: &Observed) -> Vec<ActorSet> {
+    fn sets(&self, _: &World<Cluster>, observed: &Observed) -> Vec<ActorSet> {
         Observations::of(observed).map(|seen| seen.sets.all()).unwrap_or_default()
     }
 

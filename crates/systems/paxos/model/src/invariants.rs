@@ -198,15 +198,22 @@ impl History {
         !self.proposed.is_empty()
     }
 
-    /// Whether this acceptor has accepted a proposal that is chosen. Of two chosen values only the
-    /// later one counts, because a single outline around both would pass for one quorum.
+    /// Whether this acceptor has accepted a proposal of the only chosen value.
     pub(crate) fn has_chosen(&self, acceptor: NodeId, config: &Config) -> bool {
-        let Some(latest) = self.chosen.values().max() else { return false };
-        self.accepted.iter().any(|(proposal, acceptors)| {
-            proposal.value == latest.value
-                && config.acceptances_needed() <= acceptors.count()
-                && acceptors.contains(acceptor)
-        })
+        self.rival_quorums().is_empty()
+            && self.accepted.values().any(|acceptors| {
+                config.acceptances_needed() <= acceptors.count() && acceptors.contains(acceptor)
+            })
+    }
+
+    /// If several values are chosen, each with the acceptors that chose it first.
+    pub(crate) fn rival_quorums(&self) -> Vec<(Value, NodeSet)> {
+        if self.choices().nth(1).is_none() {
+            return Vec::new();
+        }
+        self.choices()
+            .filter_map(|choice| Some((choice.value, *self.accepted.get(choice)?)))
+            .collect()
     }
 
     /// The lowest chosen proposal whose value passes this test.

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use paxos::{Disk, Learning, Node, Output, Timer};
 use protocol::{Micros, NodeId, NodeSet};
-use scene::{Panel, Shape, Window};
+use scene::{ActorSet, Panel, Shape, Window};
 use sim::{Event, Step, World};
 use system_api::{
     AnyState, Cluster, CommandLine, Config, Data, Description, Electorate, Evidence, Fields,
@@ -288,6 +288,20 @@ impl Presentation for Paxos {
             in_quorum: observed.custom.get().is_some_and(has_chosen),
             ..node_view::node_view(world, node)
         }
+    }
+
+    /// One shaded area around the acceptors of two chosen values would pass for a single quorum.
+    fn sets(&self, world: &World<Cluster>, observed: &Observed) -> Vec<ActorSet> {
+        let rivals = observed.custom.get().map(History::rival_quorums).unwrap_or_default();
+        // In this order the styles resemble the colours of the first values.
+        let sets = rivals.into_iter().zip([1, 0, 2]).map(|((value, acceptors), style)| ActorSet {
+            name: format!("{value} is chosen by"),
+            members: acceptors.iter().map(|acceptor| acceptor.0).collect(),
+            of: core_config(world.config()).acceptors.iter().count(),
+            need: None,
+            style,
+        });
+        sets.collect()
     }
 
     fn facts(

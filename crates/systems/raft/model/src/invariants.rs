@@ -29,6 +29,7 @@ pub(crate) fn all(config: &ClusterConfig) -> Vec<Invariant> {
             "Every later leader has every write that was acknowledged to a client",
             "Raft Figure 2, §5.4",
         )
+        .with_reply_flaw("can be lost")
         .depends_on(LOG.union(LEADERSHIP).union(OUTPUT))
         .stateful(AcknowledgedWrites::default(), AcknowledgedWrites::check),
     );
@@ -40,6 +41,7 @@ pub(crate) fn all(config: &ClusterConfig) -> Vec<Invariant> {
                 "A client request takes effect at most once, however often it is retried",
                 "Raft thesis §6.3",
             )
+            .with_reply_flaw("applied twice")
             .depends_on(OUTPUT)
             .stateful(ExactlyOnce::default(), ExactlyOnce::check),
         );
@@ -55,6 +57,7 @@ pub(crate) fn all(config: &ClusterConfig) -> Vec<Invariant> {
             // A read that bypasses the log changes no state of the server.
             .depends_on(ChangeSet::STEP)
             .assuming(BOUNDED_DRIFT)
+            .with_reply_flaw("stale")
             .stateful(FreshReads::default(), FreshReads::check),
         );
     }

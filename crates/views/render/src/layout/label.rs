@@ -116,6 +116,8 @@ pub struct GaugeBar {
     pub at: Point,
     /// The point of that text that `at` refers to.
     pub anchor: Anchor,
+    /// The font size of that text.
+    pub size: f64,
     /// Whether the remaining time is shown.
     pub has_reading: bool,
 }
@@ -129,6 +131,7 @@ impl GaugeBar {
             track: Rect::new(area.x, area.centre().y - 4.0, width, 8.0),
             at: Point::new(area.right(), area.centre().y + 4.0),
             anchor: Anchor::End,
+            size: Face::Note.size(),
             has_reading: true,
         }
     }
@@ -303,6 +306,7 @@ impl Label {
             track: Rect { y: area.y + 3.0, height: 8.0, ..area },
             at: Point::new(x_of(area, row.anchor), area.bottom() - 4.0),
             anchor: row.anchor,
+            size: Face::Note.size(),
             has_reading: true,
         });
         area

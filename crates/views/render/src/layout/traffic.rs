@@ -226,12 +226,17 @@ impl Traffic {
         self.obstacles.extend(layout.obstacles());
         self.follow(scene, layout.stage());
         self.add(scene, layout);
-        // A pill hides its dot, and does not fade with it. So a cross blocks its way.
+        // A pill does not fade with its dot. So a cross blocks its way, if it hides that dot. Ahead of
+        // a pill that stands aside, the cross would seem to be on another link.
         for pill in self.pills.iter().filter(|pill| pill.marker.is_vanishing()) {
-            let PacketPose { direction, .. } = pill.marker.pose;
-            let edge = pill.area.edge_toward(pill.area.centre().advanced(direction, 1.0));
-            self.crosses
-                .push(Cross { at: edge.advanced(direction, 2.0 * DROP_ARM), arm: DROP_ARM });
+            let PacketPose { point, direction, .. } = pill.marker.pose;
+            let at = if pill.area.contains(point) {
+                let edge = pill.area.edge_toward(pill.area.centre().advanced(direction, 1.0));
+                edge.advanced(direction, 2.0 * DROP_ARM)
+            } else {
+                point
+            };
+            self.crosses.push(Cross { at, arm: DROP_ARM });
         }
     }
 

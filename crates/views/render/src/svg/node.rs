@@ -171,6 +171,7 @@ fn bar(out: &mut String, [track, filled]: [Rect; 2], tone: Tone, theme: &Theme) 
 pub(super) fn gauge(out: &mut String, gauge_bar: &GaugeBar, at_us: u64, theme: &Theme) {
     bar(out, [gauge_bar.track, gauge_bar.filled(at_us)], gauge_bar.gauge.tone, theme);
     let font = TextStyle::new(Face::Note, gauge_bar.anchor, theme.soft);
+    let font = TextStyle { size: gauge_bar.size, ..font };
     if gauge_bar.has_reading {
         write_text(out, gauge_bar.at, font, &gauge_bar.reading(at_us));
     }

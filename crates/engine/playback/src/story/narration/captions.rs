@@ -227,7 +227,10 @@ impl<'a> Captions<'a> {
         let focus = action.presentation.focus.as_ref().or(self.focus);
         // That word highlights nothing, so alone it leaves the choice to the caption.
         Some(match focus.filter(|focus| **focus != [Focus::NextIndex]) {
-            Some(focus) => Cue::Focus(focus.clone()),
+            Some(focus) if action.question.is_empty() => {
+                Cue::Focus(focus.clone(), action.caption.clone())
+            }
+            Some(focus) => Cue::Focus(focus.clone(), action.question.clone()),
             None if action.question.is_empty() => Cue::Caption(action.caption.clone()),
             None => Cue::Question(action.question.clone()),
         })
@@ -235,8 +238,16 @@ impl<'a> Captions<'a> {
 
     /// The spotlight in the scene at the playhead. `cue` is that of this run, or of a compared one.
     pub fn spotlight(&self, cue: Option<&Cue>, scene: &Scene) -> Spotlight {
+        let mut spotlight = self.subjects(cue, scene);
+        if let Some(cue) = cue {
+            spotlight.facts = cue.facts(&spotlight, scene);
+        }
+        spotlight
+    }
+
+    fn subjects(&self, cue: Option<&Cue>, scene: &Scene) -> Spotlight {
         let mut chosen = cue.map(|cue| cue.spotlight(scene)).unwrap_or_default();
-        if matches!(cue, Some(Cue::Question(_) | Cue::Focus(_))) {
+        if matches!(cue, Some(Cue::Question(_) | Cue::Focus(..))) {
             return chosen;
         }
         let violations =

@@ -2,7 +2,7 @@
 
 use protocol::NodeId;
 use run_format::Focus;
-use scene::{Actor, ActorId, Group, LogPanel, Panel, Scene, Subject, TreePanel};
+use scene::{Actor, ActorId, Group, LogCell, LogPanel, Panel, Scene, Subject, TreePanel};
 use sim::Reference;
 use sim::fault_syntax::show_packet;
 
@@ -128,9 +128,14 @@ pub(super) fn entry_names(scene: &Scene) -> impl Iterator<Item = String> {
 
 /// The last entry with this content, `y=2`, or else a struck-out one.
 pub(super) fn content(text: &str, scene: &Scene) -> Option<Subject> {
-    let cell = scene.log_cells().filter(|cell| cell.text == text).max_by_key(|cell| cell.index);
+    let cell = cell_with(text, scene);
     let struck_out = || discarded(scene).find(|it| matches!(it, Subject::Entry(it) if it == text));
     cell.map(|cell| Subject::Entry(cell.name.clone())).or_else(struck_out)
+}
+
+/// The last entry of any log with this content.
+pub(super) fn cell_with<'a>(text: &str, scene: &'a Scene) -> Option<&'a LogCell> {
+    scene.log_cells().filter(|cell| cell.text == text).max_by_key(|cell| (cell.index, cell.term))
 }
 
 /// The struck-out entries. Each goes by its content, because its name now belongs to another entry.

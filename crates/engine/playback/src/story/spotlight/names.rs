@@ -32,7 +32,9 @@ pub fn names(text: &str, scene: &Scene) -> Vec<Mention> {
         if text[start..end].contains('(') && text[end..].starts_with(')') {
             end += 1;
         }
-        mentions.push(Mention { range: start..end, subjects });
+        let term = lookup::cell_with(&text[start..end], scene).map(|cell| cell.term);
+        let term = term.filter(|_| matches!(subjects[..], [Subject::Entry(_)]));
+        mentions.push(Mention { range: start..end, subjects, term });
         index += count;
     }
     mentions

@@ -120,6 +120,34 @@ fn caption_can_highlight_compacted_entry() {
 }
 
 #[test]
+fn entry_named_by_content_has_its_own_colour() {
+    let mut scene = scene();
+    let Panel::Log(log) = &mut scene.panels[0] else { panic!("the scene has logs") };
+    let mut other = LogRow { actor: 1, ..log.rows[0].clone() };
+    (other.cells[1].text, other.cells[1].term) = ("y=3".to_owned(), 2);
+    log.rows.push(other);
+    let tones: Vec<Tone> =
+        names("y=3 replaces y=2.", &scene).iter().map(|name| name.tone(&scene)).collect();
+    assert_eq!(tones, [Tone::Term(2), Tone::Term(1)]);
+}
+
+#[test]
+fn caption_names_facts_by_their_words() {
+    let mut scene = scene();
+    scene.actors[0].state = ["revision 1", "not a member"].map(scene::StateLine::plain).into();
+    for (caption, expected) in [
+        ("s1 is no member yet.", &["not a member"][..]),
+        ("s1 becomes leader, with a new revision.", &["Leader", "revision 1"]),
+        ("The leader has a plan.", &[]),
+        ("s2 has another revision.", &[]),
+    ] {
+        let cue = Cue::Caption(caption.to_owned());
+        let facts = cue.facts(&cue.spotlight(&scene), &scene);
+        assert_eq!(facts.iter().map(|(_, fact)| fact).collect::<Vec<_>>(), expected, "{caption}");
+    }
+}
+
+#[test]
 fn question_highlights_only_what_it_names() {
     let question = |text: &str| subjects_of(&Cue::Question(text.to_owned()));
     assert_eq!(question("What will s1 reply?"), "node:0");
@@ -136,7 +164,7 @@ fn named_node_stands_out_from_named_group() {
 #[test]
 fn focus_finds_each_kind_of_name() {
     let names = ["s2-s1", "s1>c1", "role clients", "message COMMIT A #2", "entry y=2", "key /x"];
-    let cue = Cue::Focus(names.iter().map(|name| name.parse().unwrap()).collect());
+    let cue = Cue::Focus(names.iter().map(|name| name.parse().unwrap()).collect(), String::new());
     let expected = "link:0-1, message:03 OK, node:3, message:01 COMMIT A #2, entry:2";
     assert_eq!(subjects_of(&cue), expected);
     assert_eq!(cue.unmatched(&scene()), [&Focus::Key("/x".to_owned())]);

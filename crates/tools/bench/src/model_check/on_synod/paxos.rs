@@ -177,7 +177,12 @@ impl Linearizable {
 impl Monitor<SystemOf<Paxos>> for Linearizable {
     fn property(&self) -> Property {
         let statement = "Some order of the operations explains every reply";
-        Property { name: "Linearizable", statement, source: "Herlihy and Wing 1990" }
+        Property {
+            name: "Linearizable",
+            statement,
+            source: "Herlihy and Wing 1990",
+            reply_flaw: None,
+        }
     }
     fn observe(&mut self, _: &World<SystemOf<Paxos>>, events: &[Event<Node>]) -> Option<Sentence> {
         let mut is_violated = false;

@@ -71,7 +71,7 @@ struct Safety;
 impl Monitor<SystemOf<Raft>> for Safety {
     fn property(&self) -> Property {
         let statement = "One leader in a term, one committed value";
-        Property { name: "Safety", statement, source: "Raft figure 3" }
+        Property { name: "Safety", statement, source: "Raft figure 3", reply_flaw: None }
     }
     fn observe(&mut self, world: &World<SystemOf<Raft>>, _: &[Event<Server>]) -> Option<Sentence> {
         let servers = (0..SERVERS).filter_map(|node| world.process(NodeId(node)));

@@ -149,11 +149,12 @@ struct State<'a> {
 impl<'a> State<'a> {
     fn new(scene: &Scene, panel: &TreePanel, frame: &Frame, actor: &'a Actor) -> Self {
         let watcher = (0..).zip(&panel.watchers).find(|(_, watcher)| watcher.actor == actor.id);
-        let is_notified = watcher.is_some_and(|(index, watcher): (u32, &TreeWatcher)| {
+        let has_fired = watcher.is_some_and(|(index, _): (u32, &TreeWatcher)| {
             let mut watches = panel.watches.iter().filter(|watch| watch.watcher == index);
-            watcher.woken_by.is_some() || watches.any(|watch| watch.notification.is_some())
+            watches.any(|watch| watch.notification.is_some())
         });
         let watcher = watcher.map(|(_, watcher)| watcher);
+        let is_notified = has_fired || watcher.is_some_and(|watcher| watcher.woken_by.is_some());
         let is_cut_off = match watcher {
             Some(_) => is_cut_off(scene, frame, actor.id),
             // The region of a server shows that it is alone.
@@ -188,6 +189,10 @@ impl<'a> State<'a> {
             .filter(|_| !hides_links)
             .and_then(|_| link_faults(scene, actor, panel, label_width));
         let own = match watcher {
+            // Below “Notified”, its last event would pass for the new one. Its connection stays.
+            Some(watcher) if has_fired && actor.lifecycle == Lifecycle::Up => {
+                watcher.details.last().cloned().into_iter().collect()
+            }
             Some(watcher) => watcher.details.clone(),
             None => actor.state_texts().map(str::to_owned).collect(),
         };

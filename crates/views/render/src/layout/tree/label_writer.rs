@@ -116,6 +116,7 @@ impl LabelWriter {
                     row.bottom() - 2.5,
                 ),
                 anchor: self.anchor,
+                size: Face::Note.size(),
                 has_reading: true,
             }),
             None => self.row(width, NOTE_HEIGHT + 1.0).map(|row| GaugeBar::inline(gauge, row)),
