@@ -60,7 +60,8 @@ impl Figure {
         arrows.collect()
     }
 
-    /// Each head is the end of an arrow, on its receiver's row, and one in flight has its head too.
+    /// Each head is the end of an arrow, on its receiver's row, and one in flight has its head too,
+    /// unless it will be lost.
     fn false_heads(&self, drawing: &Drawing) -> Vec<String> {
         let mut flaws = Vec::new();
         for (arrow, (_, end)) in self.arrows(drawing) {
@@ -70,7 +71,12 @@ impl Figure {
             // A head ends at the edge of a box.
             let is_on_row =
                 (end.y - row(drawing, arrow.message.to)).abs() <= 14.1 * drawing.text_scale;
-            if !arrow.is_lost() && (!is_on_row || (arrow.end.is_none() && !has_head)) {
+            let index = self.diagram.arrows.iter().position(|own| std::ptr::eq(own, arrow));
+            if self.diagram.is_doomed(index.unwrap()) {
+                if has_head {
+                    flaws.push(format!("seems to arrive: {}", arrow.text(&self.diagram)));
+                }
+            } else if !arrow.is_lost() && (!is_on_row || (arrow.end.is_none() && !has_head)) {
                 flaws.push(format!("no head at the receiver: {}", arrow.text(&self.diagram)));
             }
         }
@@ -401,9 +407,65 @@ fn replica_without_a_commit_phase_has_only_prepared() {
 fn quorum_does_not_span_two_values() {
     let mut walk = Walk::open(&runs_of("paxos", "acceptor-forgets")).unwrap();
     while walk.next_stop().is_some() {}
-    let actors = walk.frame().scene.actors;
-    let quorum = actors.iter().filter(|actor| actor.in_quorum).map(|actor| &actor.name);
-    assert_eq!(quorum.collect::<Vec<_>>(), ["a2", "a3"]);
+    let scene = walk.frame().scene;
+    assert!(scene.actors.iter().all(|actor| !actor.in_quorum));
+    let quorums = scene.sets.iter().map(|set| {
+        let names: Vec<&str> = set.members.iter().map(|id| scene.actor_name(*id)).collect();
+        format!("{} {}", set.name, names.join(" "))
+    });
+    assert_eq!(quorums.collect::<Vec<_>>(), ["x is chosen by a1 a2", "y is chosen by a2 a3"]);
+}
+
+#[test]
+fn message_across_a_cut_is_doomed_while_in_flight() {
+    for (deck, slide, stop, cut_off) in
+        [("pbft", "without-commit", 1, "s4"), ("multipaxos", "lease-and-clocks", 2, "s1")]
+    {
+        let diagram = stops_of(deck, slide).swap_remove(stop).diagram;
+        let flying = diagram.arrows.iter().enumerate().filter(|(_, arrow)| arrow.end.is_none());
+        let fates: Vec<(bool, bool)> = flying
+            .map(|(index, arrow)| {
+                let ends = [arrow.message.from, arrow.message.to].map(|end| diagram.id(end));
+                (ends.contains(&cut_off), diagram.is_doomed(index))
+            })
+            .collect();
+        assert!(fates.contains(&(true, true)) && fates.contains(&(false, false)), "{slide}");
+        assert!(fates.iter().all(|(crosses, is_doomed)| crosses == is_doomed), "{slide}");
+    }
+}
+
+#[test]
+fn backups_show_their_wait_for_a_silent_primary() {
+    assert_eq!(stops_of("pbft", "silent-primary")[3].count("waits 200 ms for A"), 3);
+}
+
+#[test]
+fn short_evidence_is_written_out() {
+    let figure = stops_of("time-and-order", "naive-snapshot").pop().unwrap();
+    assert_eq!(figure.count("snapshot 1 has 100 + 70 + 0 in flight = 170, not 200"), 1);
+}
+
+#[test]
+fn attempts_that_fail_again_are_folded() {
+    let run = "system = 'redis'\nconfig = { deployment = 'redlock', think = 'off' }";
+    let mut sim = Sim::open(&scripted(run, &[]));
+    sim.run_for(10 * MS);
+    for command in ["crash s1", "crash s2", "crash s3", "c1 acquire"] {
+        sim.intervene(command);
+    }
+    let requests = |figure: &Figure| {
+        let arrows = figure.arrows(&figure.draw((40_000.0, 400.0)));
+        arrows.iter().filter(|(arrow, _)| arrow.label().starts_with("SET")).count()
+    };
+    sim.run_for(2_000 * MS);
+    let mut figure = Figure::of(&mut sim.0);
+    assert_eq!(requests(&figure), 5);
+    figure.view.filter.heartbeats = Heartbeats::Shown;
+    assert!(3 * 5 <= requests(&figure));
+
+    sim.intervene("restart s1");
+    sim.run_for(2_000 * MS);
+    assert!(2 * 5 <= requests(&Figure::of(&mut sim.0)));
 }
 
 #[test]

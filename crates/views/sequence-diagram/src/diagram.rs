@@ -236,6 +236,22 @@ impl Diagram {
         diagram
     }
 
+    /// Whether the arrow with this index is in flight and will be lost: its link is cut, or the
+    /// network has decided so. A fault that is still to come is not given away.
+    pub fn is_doomed(&self, index: usize) -> bool {
+        let Arrow { message, end: None, hold: None, .. } = &self.arrows[index] else {
+            return false;
+        };
+        let link = (message.from, message.to);
+        let is_cut = self.steps.last().is_some_and(|now| now.cuts.contains(&link));
+        let foreseen = self.story.as_ref().and_then(|story| story.arrows.get(index)?.end);
+        match foreseen.map(|end| end.loss) {
+            Some(None) => false,
+            Some(Some(LossReason::Random)) => true,
+            Some(Some(_)) | None => is_cut,
+        }
+    }
+
     /// The id of a node.
     pub fn id(&self, node: ActorId) -> &str {
         self.lanes.iter().find(|lane| lane.node == node).map_or("", |lane| &lane.id)
@@ -426,6 +442,11 @@ impl Diagram {
 }
 
 impl Arrow {
+    /// The step in which it was delivered.
+    pub(crate) fn arrival(&self) -> Option<u64> {
+        self.end.filter(|end| end.loss.is_none()).map(|end| end.step)
+    }
+
     fn new(message: &Rc<Transmission>, end: Option<End>) -> Self {
         Self { message: Rc::clone(message), end, is_repeat: false, hold: None }
     }

@@ -1,12 +1,14 @@
 //! What a figure tells of a diagram: its rows, the states on them, its waves of messages and its
 //! quorums. It covers the whole story, also after the playhead, so that nothing moves later.
 
+mod attempts;
 mod calls;
 pub(crate) mod quorums;
 mod retries;
 pub(crate) mod spacing;
 pub(crate) mod waves;
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use playback::Simulation;
@@ -136,9 +138,16 @@ impl<'a> Figure<'a> {
         }
         // An overlay has bands of its own on the rows.
         bars.retain(|bar| bar.is_stopped || view.overlay == Overlay::Plain);
-        let (rows, density) = (rows(&lanes), Density::Roomy);
+        // What a folded message begins and another ends is routine too.
+        let folded = waves::folded(diagram, story, view);
+        let routine: BTreeSet<u64> =
+            folded.iter().filter_map(|index| story.arrows[*index].arrival()).collect();
+        bars.retain(|bar| {
+            !(routine.contains(&bar.from) && bar.to.is_some_and(|to| routine.contains(&to)))
+        });
+        let (rows, density) = (rows(&lanes, story), Density::Roomy);
         let mut figure = Self { story, rows, chips, bars, waves: Vec::new(), density };
-        figure.waves = waves::of(&figure, view, &waves::folded(diagram, story, view));
+        figure.waves = waves::of(&figure, view, &folded);
         figure
     }
 
@@ -203,9 +212,12 @@ impl<'a> Figure<'a> {
 }
 
 /// Two rivals for the same servers go above and below them, so that their arrows do not cross.
-fn rows(lanes: &[&Lane]) -> Vec<ActorId> {
+fn rows(lanes: &[&Lane], story: &Diagram) -> Vec<ActorId> {
     let kinds: Vec<_> = lanes.chunk_by(|a, b| a.kind() == b.kind()).collect();
-    let servers = kinds.iter().position(|kind| 3 <= kind.len()).unwrap_or_default();
+    // A lesson may show one of the servers for all.
+    let count =
+        |shown: &Lane| story.lanes.iter().filter(|lane| lane.kind() == shown.kind()).count();
+    let servers = kinds.iter().position(|kind| 3 <= count(kind[0])).unwrap_or_default();
     let (mut rows, mut below) = (Vec::new(), Vec::new());
     for (index, kind) in kinds.into_iter().enumerate() {
         match kind {

@@ -64,10 +64,10 @@ problem.invariant(
     for (const id of [...started].filter((i) => !unfinished(run, i))) {
       const [balances, inFlight] = sums(run, id);
       if (balances + inFlight !== total) {
+        const each = run.servers.map((s) => run.reports[s].snapshots[id].balance);
         return (
-          `${run.servers.join(", ")} have recorded ${balances} in ` +
-          `balances and ${inFlight} in flight for snapshot ${id}, ` +
-          `but the bank began with ${total}`
+          `snapshot ${id} has ${each.join(" + ")} + ${inFlight} in flight ` +
+          `= ${balances + inFlight}, not ${total}`
         );
       }
     }

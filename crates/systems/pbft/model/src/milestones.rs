@@ -2,9 +2,9 @@
 
 use pbft::Proposal;
 use scene::Tone;
-use view_model::Milestone;
+use view_model::{Milestone, rounded_duration};
 
-use crate::labels::{digest_tone, request_label, request_name};
+use crate::labels::{digest_tone, letter, request_label, request_name};
 use crate::panels::last_executed;
 use crate::service::result_text;
 use crate::system::{Note, Replica};
@@ -40,6 +40,16 @@ pub(crate) fn of(note: &Note) -> Option<Milestone> {
         Note::AcceptedResult { result, .. } => Milestone::plain(result_text(*result)),
         _ => return None,
     })
+}
+
+/// The time that a backup gives the first primary to propose a request. Later views double it.
+pub(crate) fn waiting(replica: &Replica, config: &pbft::Config) -> Option<Milestone> {
+    let request = replica.pending().next()?;
+    if replica.view().0 != 0 || replica.is_primary() || replica.log().next().is_some() {
+        return None;
+    }
+    let timeout = rounded_duration(config.request_timeout.0);
+    Some(Milestone::plain(format!("waits {timeout} for {}", letter(request.id))))
 }
 
 /// What a replica has executed last, which a view change must preserve.

@@ -47,6 +47,7 @@ fn replica_view(world: &World<Cluster>, node: NodeId, replica: &Replica) -> Node
     // A colour identifies a request, never a view.
     let (tone, tally) = (Some(line.tone), quorum_tally(world, replica));
     let second = proof_line(node, replica).or_else(|| later_line(world, replica));
+    let second = second.or_else(|| gap_line(world, replica));
     let state = [line].into_iter().chain(second).collect();
     NodeView { tone, state, tally, ..NodeView::plain(role) }
 }
@@ -57,6 +58,13 @@ fn later_line(world: &World<Cluster>, replica: &Replica) -> Option<StateLine> {
     let (number, digest) = last_executed(replica).pop().filter(|it| current < it.0)?;
     let text = format!("{} executed", request_label(digest, number));
     Some(StateLine::strong(text, digest_tone(digest)))
+}
+
+/// The earlier sequence number that keeps a replica from executing the current one.
+fn gap_line(world: &World<Cluster>, replica: &Replica) -> Option<StateLine> {
+    let (current, next) = (current_number(world), replica.state().executed.0 + 1);
+    let is_stuck = replica.slot_status(current)?.phase == Phase::Committed && next < current.0;
+    is_stuck.then(|| StateLine::strong(format!("#{next} comes first"), Tone::Plain))
 }
 
 /// The last request that the VIEW-CHANGE of a replica proves to be prepared.

@@ -304,7 +304,9 @@ impl Presentation for Pbft {
         node: NodeId,
         _: &NodeView,
     ) -> Option<Milestone> {
-        milestones::lasting(replica(world, node)?)
+        let replica = replica(world, node)?;
+        milestones::lasting(replica)
+            .or_else(|| milestones::waiting(replica, core_config(world.config())))
     }
 
     fn deceived(&self, note: &system_api::Note) -> Option<NodeId> {

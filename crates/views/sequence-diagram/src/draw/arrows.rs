@@ -114,13 +114,18 @@ impl<'a> Painter<'a> {
     pub(super) fn shaft(&mut self, arrow: &Arrow, from: Point, to: Point, pen: Pen) {
         if arrow.is_lost() {
             self.line(from, to, pen.dashed());
-            for down in [4.5, -4.5] {
-                let pen = Pen { opacity: pen.opacity, ..Pen::new(self.theme.bad, 2.0) };
-                self.line(to.offset(-4.5, -down), to.offset(4.5, down), pen);
-            }
+            self.cross(to, pen.opacity);
         } else if 8.0 < from.distance(to) {
             self.line(from, to.advanced(to.direction_to(from), HEAD), pen);
             self.head(from, to, pen);
+        }
+    }
+
+    /// The end of a message that does not arrive.
+    pub(super) fn cross(&mut self, at: Point, opacity: f64) {
+        for down in [4.5, -4.5] {
+            let pen = Pen { opacity, ..Pen::new(self.theme.bad, 2.0) };
+            self.line(at.offset(-4.5, -down), at.offset(4.5, down), pen);
         }
     }
 

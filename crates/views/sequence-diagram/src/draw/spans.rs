@@ -81,7 +81,7 @@ impl Painter<'_> {
             });
             if is_cut(pair[0], pair[1]) && !is_bridged {
                 let y = self.y(pair[0]).midpoint(self.y(pair[1]));
-                let pen = Pen::new(self.theme.warn, 1.5).dashed();
+                let pen = Pen::new(self.theme.warn, 2.5).dashed();
                 self.line(Point::new(left, y), Point::new(right, y), pen);
             }
         }

@@ -17,6 +17,8 @@ pub(super) const LINE: f64 = 19.0;
 const BOX_HEIGHT_MAX: f64 = 28.0;
 /// The space between a quorum's outline and its chips.
 const OUTLINE_MARGIN: f64 = 5.0;
+/// Wider evidence is a sentence to read, and no label.
+const EVIDENCE_WIDTH_MAX: f64 = 440.0;
 
 impl<'a> Painter<'a> {
     /// Labels reserve their room before their time has come, so that none has to move for another.
@@ -91,8 +93,9 @@ impl<'a> Painter<'a> {
             let whole =
                 Rect { x: area.x.min(self.view.size.0 - width - 1.0), width: *width, ..area };
             let has_text = !is_sketch || (is_current && self.is_free(area) && self.is_free(whole));
-            if is_sketch && has_text {
-                area = whole;
+            if is_sketch {
+                // A box without text would seem to have lost it.
+                area = if has_text { whole } else { Rect::square(area.centre(), area.width / 2.0) };
             }
             if !self.reserve(area) || !self.has_happened(chip.step) {
                 continue;
@@ -299,7 +302,11 @@ impl<'a> Painter<'a> {
                     }
                     Rect::square(at, 6.0)
                 }
-                (None, _) if mark.shape == MarkShape::Violation => self.violation(&mark.label, x),
+                (None, _) if mark.shape == MarkShape::Violation => {
+                    let area = self.violation(&mark.label, x);
+                    self.evidence(mark.step, x);
+                    area
+                }
                 (None, _) => continue,
             };
             if self.view.selected == Some(target) {
@@ -307,6 +314,20 @@ impl<'a> Painter<'a> {
             }
             self.drawing.hits.push(Hit { target, ends: (area.centre(), area.centre()) });
             self.drawing.boxes.push((target, area));
+        }
+    }
+
+    /// Writes the evidence of a violation below the rows, if it is short and has room.
+    fn evidence(&mut self, step: u64, x: f64) {
+        let Some((_, text)) = self.diagram.step(step).and_then(|record| record.violations.first())
+        else {
+            return;
+        };
+        let width = render::measure::width(text, Face::FigureBold);
+        let left = (x - width / 2.0).min(self.view.size.0 - width - 4.0);
+        let place = Rect::new(left, self.view.size.1 - LINE - 2.0, width, LINE);
+        if width <= EVIDENCE_WIDTH_MAX && self.area.x <= left && self.reserve(place) {
+            self.write(place, Face::FigureBold, self.theme.bad, text);
         }
     }
 

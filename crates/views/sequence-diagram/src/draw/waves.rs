@@ -108,11 +108,17 @@ impl<'a> Painter<'a> {
                     end
                 }
             };
-            let arrival = arrow.end.filter(|end| end.loss.is_none()).map(|end| end.step);
-            let end = destination.unwrap_or(to);
+            let arrival = arrow.arrival();
+            let mut end = destination.unwrap_or(to);
+            let is_doomed = self.diagram.is_doomed(index);
+            if is_doomed {
+                end = from.lerp(end, self.share_until_lost(from, end));
+            }
             let share = from.distance(to) / from.distance(end).max(1.0);
-            let (from, to) =
-                (at_edge(from, end), if arrow.is_lost() { end } else { at_edge(end, from) });
+            let (from, to) = (
+                at_edge(from, end),
+                if arrow.is_lost() || is_doomed { end } else { at_edge(end, from) },
+            );
             let does_harm = figure
                 .bars
                 .iter()
@@ -133,7 +139,11 @@ impl<'a> Painter<'a> {
                 let reached = from.lerp(base, share);
                 self.line(from, reached, pen);
                 self.line(reached, base, Pen { width: width.min(2.4), ..pen.dotted() });
-                self.head(from, to, pen);
+                if is_doomed {
+                    self.cross(to, opacity);
+                } else {
+                    self.head(from, to, pen);
+                }
             } else {
                 self.shaft(arrow, from, to, pen);
             }

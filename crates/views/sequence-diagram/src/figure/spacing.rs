@@ -3,7 +3,7 @@
 //! Invariant: a later step is never to the left of an earlier one, on any row.
 
 use scene::geometry::elapsed;
-use scene::{Order, Tone};
+use scene::{Order, PacketKind, Tone};
 use view_model::{StepInput, rounded_duration};
 
 use super::waves::Place;
@@ -171,6 +171,14 @@ fn claims(figure: &Figure<'_>) -> Vec<Claim> {
     for bar in &figure.bars {
         let reach = figure.label_reach(bar);
         claims.extend(reach.map(|reach| starting(track_of(bar.node), bar.from, reach - GAP)));
+    }
+    // A refusal leaves after the box that is its reason, or its request would seem to have come with
+    // the one that won.
+    for flight in figure.waves.iter().flat_map(|wave| &wave.flights) {
+        let message = &figure.story.arrows[flight.arrow].message;
+        if message.view.kind == PacketKind::Refused && figure.chip(flight.from).is_none() {
+            claims.push(centred(track_of(message.from), flight.from, GAP));
+        }
     }
     for wave in &figure.waves {
         let (step, width) = (wave.flights[0].from, wave.label.width);

@@ -7,7 +7,7 @@ use run_format::Detail;
 use scene::{PacketKind, Tone};
 use view_model::{StepRecord, Transmission};
 
-use super::{Figure, Label, calls, retries};
+use super::{Figure, Label, attempts, calls, retries};
 use crate::diagram::Diagram;
 use crate::draw::View;
 use crate::filter::Heartbeats;
@@ -103,6 +103,7 @@ pub(super) fn folded(diagram: &Diagram, story: &Diagram, view: &View) -> BTreeSe
     // A script tells the calls that it wants, and its captions may name any of them.
     if diagram.story.is_none() && view.is_spaced() {
         folded.extend(calls::routine(story));
+        folded.extend(attempts::repeated(story));
     }
     folded
 }
