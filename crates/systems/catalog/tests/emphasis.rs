@@ -1,13 +1,15 @@
 //! What a stop is about stands out: a wrong result, the consistency check, and logs without the cluster.
 
 use playback::Seek;
-use render::layout::{Traffic, arrange};
+use render::layout::{Marker, Traffic, arrange, tree};
 use render::svg::{Theme, paint_table_alone};
 use render::table_alone::Fit;
 use run_format::{Detail, SavedRun, file};
-use scene::{LogVerdict, Scene, StateLine, Tone};
+use scene::{Delivery, LogVerdict, Scene, StateLine, Tone};
+use synod_catalog::decks::Runs;
+use synod_catalog::decks::stops::Walk;
 
-use crate::harness::{Sim, scenario};
+use crate::harness::{Sim, course, scenario};
 
 /// s3 refuses its vote to s1, which wins with that of s2, and then sends its no-op.
 const ELECTION: &str = r#"
@@ -109,4 +111,53 @@ fn terms_of_figure_7_differ_in_colour() {
     colours.sort_unstable();
     colours.dedup();
     assert_eq!(colours.len(), 9);
+}
+
+/// The scene at the stop with this number of a slide of the course.
+fn slide_stop(deck: &str, id: &str, number: usize) -> Scene {
+    let deck = course().iter().find(|lesson| lesson.name == deck).unwrap().deck();
+    let slide = deck.slides.iter().find(|slide| slide.id == id).unwrap();
+    let mut walk = Walk::open(&Runs::of(slide).unwrap().unwrap()).unwrap();
+    for _ in 0..number {
+        walk.next_stop().expect("the slide has that stop");
+    }
+    walk.frame().scene
+}
+
+#[test]
+fn wrong_result_says_why() {
+    let scene = slide_stop("consensus", "split-brain", 4);
+    let alice = scene.actors.iter().find(|actor| actor.name == "c1").unwrap();
+    assert_eq!(alice.state.last(), Some(&StateLine::strong("ok (can be lost)", Tone::Bad)));
+}
+
+#[test]
+fn cross_of_a_lost_request_is_on_its_own_link() {
+    let scene = slide_stop("consensus", "two-generals", 1);
+    let traffic = Traffic::from_scene(&scene, &arrange(&scene, 640.0, 430.0));
+    let [cross] = traffic.crosses() else { panic!("one request is lost") };
+    let distance = |marker: &&Marker| marker.pose.point.distance(cross.at);
+    let nearest = traffic.markers().iter().min_by(|a, b| distance(a).total_cmp(&distance(b)));
+    assert_eq!(scene.packets[nearest.unwrap().packet].delivery, Delivery::Lost);
+}
+
+#[test]
+fn countdown_in_the_spotlight_grows() {
+    let largest = |scene: &Scene| {
+        let cards = tree::arrange(scene, 948.0, 400.0).tree.unwrap().cards;
+        cards.iter().filter_map(|card| Some(card.gauge.as_ref()?.size)).fold(0.0, f64::max)
+    };
+    let mut scene = slide_stop("outages", "leases", 3);
+    let enlarged = largest(&scene);
+    scene.spotlight = scene::Spotlight::default();
+    assert!(1.25 * largest(&scene) < enlarged, "{enlarged}");
+}
+
+#[test]
+fn notified_client_does_not_show_its_previous_event() {
+    let scene = slide_stop("etcd", "watch-resume", 4);
+    let placements = tree::arrange(&scene, 948.0, 430.0).placements;
+    let client = placements.iter().find(|node| scene.actor_name(node.id) == "c2").unwrap();
+    let texts: Vec<&str> = client.label.lines.iter().map(|line| line.text.as_str()).collect();
+    assert_eq!(texts, ["Notified", "on s3"]);
 }

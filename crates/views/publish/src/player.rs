@@ -273,7 +273,8 @@ pub(crate) fn slider_strips(
         seek_time(&mut simulation, outcome.end_us);
         let lanes = simulation.timeline().lanes();
         let strip = Strip::of_run(lanes, outcome.topic.clone(), range_us.clone());
-        (!strip.is_empty()).then(|| draw_strip(strip, &simulation, Room::column(width)))
+        // The outcome is written beside it, so there is nothing to conceal.
+        (!strip.is_empty()).then(|| strip::svg(&strip, width, Density::Compact, &PRINT_THEME))
     };
     let images = std::iter::once(first).chain(second).filter_map(draw).collect();
     Picture { label: String::new(), images }

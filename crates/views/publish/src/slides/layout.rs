@@ -55,7 +55,7 @@ pub(super) fn illustrated_list(title: &str, items: Vec<(Paragraph, Picture)>) ->
             page.images.push(Image { area: centred(picture.size(), area), svg, description });
         }
         let area = Rect { width: ITEM_WIDTH, height: height - GAP / 2.0, ..row };
-        page.texts.push(TextBox::fit(Role::Answer, area, 17, vec![paragraph]));
+        page.texts.push(TextBox::fit(Role::Choice, area, 17, vec![paragraph]));
     }
     let size = page.texts[1..].iter().map(|text| text.size).min();
     for text in &mut page.texts[1..] {

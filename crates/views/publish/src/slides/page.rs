@@ -69,9 +69,9 @@ pub enum Role {
     Head,
     /// A cell in another row.
     Cell,
-    /// One choice of a question.
+    /// One choice of a question, or one value of a slider.
     Choice,
-    /// The answer to a question, or the outcome of a value of a slider.
+    /// The answer to a question.
     Answer,
     /// Lines of a program.
     Code,

@@ -177,6 +177,16 @@ fn run_without_stops_and_slider_get_a_page_each() {
 }
 
 #[test]
+fn slider_draws_its_lane_although_nodes_are_hidden() {
+    let deck = "deck = 1\n[[slide]]\nscenario = 'duel'\nhide = ['node l1']\nstart = '200ms'\n\
+                slider = { setting = 'backoff', values = ['off', '5ms'] }";
+    let builder = build(deck, SITE);
+    let strips = &builder.pages().last().unwrap().images;
+    let has_stall = strips.iter().map(|strip| strip.svg.contains("url(#outage)"));
+    assert_eq!(has_stall.collect::<Vec<_>>(), [true, false]);
+}
+
+#[test]
 fn solution_shows_the_solved_run() {
     let builder = build("deck = 1\n[[slide]]\nscenario = 'task-leader-returns'", SITE);
     let [.., task, solution] = builder.pages() else { panic!("a task has two pages") };

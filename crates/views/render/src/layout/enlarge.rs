@@ -7,6 +7,7 @@
 use scene::geometry::{Point, Rect};
 use scene::{Actor, Lifecycle, Prominence, Scene, Shape, Tone};
 
+use super::tree::TreeCard;
 use super::{Emphasis, Label, LabelLine, Layout, Placement, Route, Traffic};
 
 /// The factors that are tried. With the first, a label is a little larger than a caption.
@@ -108,11 +109,13 @@ fn rows_to_enlarge(label: &Label, actor: &Actor, scene: &Scene) -> Vec<Rect> {
 /// Enlarges the card of a key in the spotlight, if it counts down. It grows away from the clients.
 fn countdowns(layout: &mut Layout) {
     let Some(tree) = &layout.tree else { return };
-    let is_subject = |card: &super::tree::TreeCard| {
+    let is_subject = |card: &TreeCard| {
         card.prominence == Prominence::Highlighted
             && card.gauge.as_ref().is_some_and(|gauge| gauge.has_reading)
     };
-    let Some(index) = tree.cards.iter().position(is_subject) else { return };
+    let subjects = (0..tree.cards.len()).filter(|index| is_subject(&tree.cards[*index]));
+    // Of several, the one that has room would seem to matter more.
+    let [index] = subjects.collect::<Vec<_>>()[..] else { return };
     let bounds = tree.cards[index].bounds;
     let origin = Point::new(bounds.centre().x, bounds.bottom());
     let mut scalings = FACTORS.into_iter().map(|factor| Scaling { origin, factor });
