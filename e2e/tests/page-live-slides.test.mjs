@@ -81,6 +81,6 @@ test("the speaker window and the overview draw a figure", async () => {
 test("a numbered link keeps its moment, and the address then names the slide", async () => {
   const page = await synod.openPage({ hash: "deck=pbft&slide=6&pause=4" });
   assert.equal((await api(page).state()).at_us, 106_000);
-  await eventually.match(() => address(page), /^#deck=pbft&slide=prepared-request&pause=5&rules=on$/);
+  await eventually.match(() => address(page), /^#deck=pbft&slide=prepared-request&pause=5$/);
   await page.done();
 });
