@@ -2,8 +2,9 @@
 
 use expect_test::expect_file;
 use playback::{OpensAt, Seek, Simulation};
-use sequence_diagram::{Diagram, Inquiry, Question};
+use sequence_diagram::Diagram;
 use serde_json::{Value, json};
+use why::{Inquiry, Question};
 
 use crate::common::{open, repo_path, synod};
 

@@ -4,10 +4,11 @@
 use playback::{CauseKind, CauseSet, Necessity, Seek, StopReason};
 use run_format::{Action, SavedRun, Trigger};
 use scene::Group;
-use sequence_diagram::{Diagram, Inquiry, Question};
+use sequence_diagram::Diagram;
 use system_api::SystemEntry;
 use verify::Rng;
 use view_model::{Health, Interval, Lanes, Topic};
+use why::{Inquiry, Question};
 
 use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_systems};
 

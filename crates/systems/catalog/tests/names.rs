@@ -6,9 +6,10 @@ use render::layout::{self, Body, Layout};
 use render::shapes::outer_radius;
 use render::svg::{self, Theme};
 use scene::{Actor, Group, Scene};
-use sequence_diagram::{Diagram, Inquiry, Question};
+use sequence_diagram::Diagram;
 use synod_catalog::decks::{Runs, pause_points_reached, seek_pause_point};
 use synod_catalog::{SYSTEMS, playground};
+use why::{Inquiry, Question};
 
 use crate::harness::{Deployment, SECOND, Sim, assert_all_systems, course, trace};
 use crate::picture::collisions;

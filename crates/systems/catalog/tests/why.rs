@@ -6,10 +6,11 @@ mod obstacles;
 use playback::{Causes, NextPausePoint, Seek, Simulation, StopReason, Subject};
 use run_format::{ClockMode, SavedRun};
 use scene::Group;
-use sequence_diagram::{Diagram, Explanation, Inquiry, Question};
+use sequence_diagram::Diagram;
 use synod_catalog::SYSTEMS;
 use verify::Rng;
 use view_model::Effect;
+use why::{Explanation, Inquiry, Question};
 
 use crate::harness::{MS, SECOND, Sim, assert_all_systems, scenario, scripted};
 

@@ -1,7 +1,8 @@
 //! "Why?" for the main event of a built-in scenario.
 
 use playback::{Seek, Simulation, StopReason, TargetEvent};
-use sequence_diagram::{Diagram, Inquiry, Question};
+use sequence_diagram::Diagram;
+use why::{Inquiry, Question};
 
 /// A scenario at its first violation, or else at its last change of leader, or else at its end.
 pub struct WhyBenchmark {

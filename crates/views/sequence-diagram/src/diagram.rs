@@ -227,7 +227,8 @@ impl Diagram {
     }
 
     /// A diagram of the same nodes, with the steps that an explanation of this one covers.
-    pub(crate) fn up_to(&self, simulation: &mut Simulation, last: u64) -> Self {
+    #[must_use]
+    pub fn up_to(&self, simulation: &mut Simulation, last: u64) -> Self {
         let mut diagram = Self { lanes: self.lanes.clone(), ..Self::default() };
         for record in simulation.step_records(last.saturating_sub(Self::EXPLAINED_STEPS) + 1..=last)
         {

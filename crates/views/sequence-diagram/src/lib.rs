@@ -14,7 +14,6 @@ mod drawing;
 mod export;
 mod figure;
 mod filter;
-mod why;
 
 pub use axis::Scale;
 pub use causality::{Causality, Cut};
@@ -24,4 +23,3 @@ pub use drawing::{Drawing, Hit, Item, Pen, Target, svg};
 pub use export::{Export, Format};
 pub use figure::figure_at_playhead;
 pub use filter::{Filter, Heartbeats};
-pub use why::{Explanation, Inquiry, Question, Reason, why};

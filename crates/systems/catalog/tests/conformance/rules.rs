@@ -5,9 +5,10 @@ use std::collections::BTreeSet;
 
 use playback::Seek;
 use run_format::SavedRun;
-use sequence_diagram::{Explanation, Inquiry, MarkShape, Question, why};
+use sequence_diagram::MarkShape;
 use synod_catalog::SYSTEMS;
 use view_model::{Pseudocode, StepInput};
+use why::{Explanation, Inquiry, Question, why};
 
 use super::diagrams::diagram;
 use crate::harness::{MS, SECOND, Sim, assert_all_systems, scenario, scripted, share};

@@ -3,9 +3,10 @@
 use playback::Seek;
 use protocol::NodeId;
 use run_format::{SavedRun, file};
-use sequence_diagram::{Diagram, Question, why};
+use sequence_diagram::Diagram;
 use verify::Rng;
 use view_model::{StepRecord, Transmission};
+use why::{Question, why};
 
 use super::Answer;
 use crate::given_state::saved;

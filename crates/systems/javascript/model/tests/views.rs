@@ -37,7 +37,7 @@ fn election_is_narrated_and_explained() {
     let shown = frame(&mut sim);
     assert!(shown.scene.actors[0].is_leader);
     let diagram = Diagram::of_last_steps(&mut sim, &shown.scene, 100);
-    let why = sequence_diagram::why(&diagram, shown.position.step, None);
+    let why = why::why(&diagram, shown.position.step, None);
     assert!(why.title.contains("becomes leader"), "{}", why.title);
     assert!(why.reasons.iter().any(|it| it.text.contains("votes for s1")), "{:#?}", why.reasons);
 }
@@ -85,7 +85,7 @@ fn forgotten_vote_is_explained() {
     let mut sim = played(&with_commands(scripted, &script), 200);
     let shown = frame(&mut sim);
     let diagram = Diagram::of_last_steps(&mut sim, &shown.scene, 200);
-    let reasons = sequence_diagram::why(&diagram, shown.position.step, None).reasons;
+    let reasons = why::why(&diagram, shown.position.step, None).reasons;
     let expected = "s2 restarts in term 1, and remembers no vote.";
     assert!(reasons.iter().any(|it| it.text.as_str() == expected), "{reasons:#?}");
 }

@@ -34,6 +34,7 @@ const DEPENDENCIES: &[(&str, &[&str])] = &[
         "sequence-diagram",
         &["protocol", "sim", "run-format", "scene", "render", "view-model", "playback"],
     ),
+    ("why", &["protocol", "sim", "scene", "view-model", "playback", "sequence-diagram"]),
     (
         "publish",
         &[
@@ -60,6 +61,7 @@ const DEPENDENCIES: &[(&str, &[&str])] = &[
             "system-api",
             "playback",
             "sequence-diagram",
+            "why",
             "strip",
             "publish",
             "catalog",
@@ -80,6 +82,7 @@ const DEPENDENCIES: &[(&str, &[&str])] = &[
             "system-api",
             "playback",
             "sequence-diagram",
+            "why",
             "strip",
             "publish",
             "catalog",

@@ -91,7 +91,7 @@ fn diagram(sim: &mut Sim) -> Diagram {
 
 fn explain(sim: &mut Sim) {
     let (diagram, saved) = (diagram(sim), sim.0.save(OpensAt::Start));
-    sequence_diagram::why(&diagram, sim.steps(), None);
+    why::why(&diagram, sim.steps(), None);
     sequence_diagram::draw(&diagram, &View::new((960.0, 600.0), sim.now(), &saved), &Theme::LIGHT);
     diagram.lanes.iter().for_each(|lane| drop(sim.0.waiting(lane.node)));
 }

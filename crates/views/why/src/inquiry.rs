@@ -2,12 +2,12 @@
 
 use playback::{CauseTest, Causes, LastEvent, Period, Simulation, Subject};
 use protocol::NodeId;
+use sequence_diagram::Diagram;
 use view_model::{Health, Interval, Lanes, Topic};
 
 use super::causes::History;
 use super::story::Story;
 use super::{Explanation, Reason, is_decision, is_fault, why};
-use crate::diagram::Diagram;
 
 /// What the reader asks about.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -1,9 +1,12 @@
 //! "Why?": the protocol's steps from the causes of an event to the event.
 //!
-//! [`causes`] finds what directly precedes a step, [`causal_past`] follows that backwards,
-//! [`influence`] finds where the causes meet it, [`side_effects`] finds what that misses, and
-//! [`select`] keeps the steps that explain most. For an interval of a lane, [`story`] adds what came
-//! long before its end. An [`Inquiry`] joins all of that with the test of the causes.
+//! It reads the steps of a [`Diagram`]. `causes` finds what directly precedes a step, `causal_past`
+//! follows that backwards, `influence` finds where the causes meet it, `side_effects` finds what that
+//! misses, and `select` keeps the steps that explain most. For an interval of a lane, `story` adds
+//! what came long before its end. An [`Inquiry`] joins all of that with the test of the causes, which
+//! is [`playback::CauseTest`].
+//!
+//! Invariant: no protocol is named here.
 
 mod causal_past;
 mod causes;
@@ -18,6 +21,7 @@ use std::collections::BTreeSet;
 
 use playback::Simulation;
 use scene::Order;
+use sequence_diagram::Diagram;
 use sim::Sentence;
 use view_model::{StepInput, StepRecord, Weight, format_duration};
 
@@ -25,7 +29,6 @@ use self::causes::History;
 pub use self::inquiry::{Inquiry, Question};
 pub use self::reason::Reason;
 use self::reason::{PartKind, StepPart};
-use crate::diagram::Diagram;
 
 /// How many messages are highlighted on the way to an event.
 const HOPS_MAX: usize = 6;

@@ -9,6 +9,7 @@ use std::ops::RangeInclusive;
 use playback::{Decision, FailedAttempt, Fate, Period, Simulation};
 use protocol::NodeId;
 use scene::Order;
+use sequence_diagram::Diagram;
 use view_model::{
     Injection, LaneValue, Lanes, MarkKind, NoteText, Outcome, RequestEvent, StepRecord, Topic,
     Weight, format_duration,
@@ -17,7 +18,6 @@ use view_model::{
 use super::causes::{History, commits};
 use super::reason::StepPart;
 use super::{Explanation, HOPS_MAX, Reason, is_decision, of_event, select, why};
-use crate::diagram::Diagram;
 
 /// The most timeouts in a story, and the most other decisions of the servers.
 const TIMEOUTS_MAX: usize = 3;

@@ -4,6 +4,7 @@ use std::fmt::Write;
 
 use playback::{Decision, Inspector, Period};
 use protocol::{NodeId, NodeSet};
+use sequence_diagram::Diagram;
 use serde_json::{Value, json};
 use sim::{LossReason, Reference, Sentence, sentence};
 use view_model::{
@@ -13,7 +14,6 @@ use view_model::{
 
 use super::causes::{History, note_about_key, shared_subjects};
 use super::is_fault;
-use crate::diagram::Diagram;
 
 /// One step of an explanation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

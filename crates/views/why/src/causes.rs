@@ -8,12 +8,12 @@ use std::rc::Rc;
 
 use protocol::{NodeId, NodeSet};
 use scene::{ActorId, Lifecycle, PacketKind};
+use sequence_diagram::Diagram;
 use sim::{LossReason, Reference, Sentence};
 use view_model::{MarkKind, NoteText, RequestEvent, StepInput, StepRecord, Transmission, Weight};
 
 use super::reason::{PartKind, StepPart};
 use super::{is_decision, is_fault, is_notable};
-use crate::diagram::Diagram;
 
 /// The most messages and fsyncs through which an exchange is followed.
 const EXCHANGE_MAX: usize = 32;
