@@ -9,7 +9,8 @@ use crate::step_error::StepError;
 use crate::system::{Choice, CommandOf, Event, LossReason, System, TimerOf};
 use crate::world::World;
 
-// The code of each kind of choice in the digest. Links store digests, so these never change.
+// The code of each kind of choice, in the digest and in the cause of an input. Links store digests,
+// so these never change.
 const START: u64 = 1;
 const DELIVER: u64 = 2;
 const SYNC: u64 = 3;
@@ -119,7 +120,7 @@ impl<S: System> World<S> {
         host.clocks.boot(now);
         host.process = Some(Box::new(S::boot(&self.config, node, &host.disk, incarnation)));
         events.push(Event::Started(node));
-        let cause = cause(1, &[u64::from(node.0), u64::from(incarnation)]);
+        let cause = cause(START, &[u64::from(node.0), u64::from(incarnation)]);
         self.step_process(node, Input::Start, cause, events);
     }
 
@@ -143,7 +144,7 @@ impl<S: System> World<S> {
         }
         self.last_delivery = Some((id, packet.sent));
         let input = Input::Message { from: id.from(), message: packet.message };
-        self.step_process(id.to(), input, cause(2, &[id.packed()]), events);
+        self.step_process(id.to(), input, cause(DELIVER, &[id.packed()]), events);
     }
 
     /// Completes the sync in progress: releases the sends that waited for it, notifies the node,
@@ -154,7 +155,7 @@ impl<S: System> World<S> {
         host.make_durable(syncing.write);
         events.push(Event::Synced { node, write: syncing.write, began: syncing.began });
         self.release_outbox(node, events);
-        let cause = cause(3, &[u64::from(node.0), syncing.cause]);
+        let cause = cause(SYNC, &[u64::from(node.0), syncing.cause]);
         self.step_process(node, Input::Synced(syncing.write), cause, events);
         self.begin_sync(node);
         if !self.fault_free && self.active_faults.disk_stalls.contains(node) {
@@ -176,14 +177,14 @@ impl<S: System> World<S> {
         let armed = armed.expect("the check found the timer set");
         let mut digest = Digest::default();
         timer.canonical(&mut digest);
-        let cause = cause(4, &[u64::from(node.0), digest.value(), armed.cause]);
+        let cause = cause(EXPIRE, &[u64::from(node.0), digest.value(), armed.cause]);
         self.step_process(node, Input::Timer(timer), cause, events);
     }
 
     fn command(&mut self, node: NodeId, command: &CommandOf<S>, events: &mut Vec<Event<S::Node>>) {
         let mut digest = Digest::default();
         command.canonical(&mut digest);
-        let cause = cause(5, &[u64::from(node.0), digest.value(), self.now.0]);
+        let cause = cause(COMMAND, &[u64::from(node.0), digest.value(), self.now.0]);
         self.step_process(node, Input::Command(command.clone()), cause, events);
     }
 
