@@ -168,6 +168,16 @@ impl Sentence {
         }
         joined
     }
+
+    /// `a, b and c`, or with another conjunction. `None` without any phrase.
+    pub fn enumerate(phrases: impl IntoIterator<Item = Self>, conjunction: &str) -> Option<Self> {
+        let mut phrases: Vec<Self> = phrases.into_iter().collect();
+        let last = phrases.pop()?;
+        if phrases.is_empty() {
+            return Some(last);
+        }
+        Some(Self::join([Self::join(phrases, ", "), conjunction.into(), last], " "))
+    }
 }
 
 impl Deref for Sentence {

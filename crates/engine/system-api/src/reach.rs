@@ -8,6 +8,7 @@ mod stage;
 
 use run_format::given::stored_rows;
 use run_format::{BUG_KEY, SavedRun};
+use sim::Sentence;
 
 pub use self::stage::Stage;
 use crate::{Config, GivenState, SettingError, SystemRef};
@@ -86,9 +87,6 @@ pub fn number_word(count: usize) -> String {
 
 /// `a, b and c`, or with another conjunction.
 pub fn enumeration(items: &[String], conjunction: &str) -> String {
-    match items {
-        [] => String::new(),
-        [only] => only.clone(),
-        [first @ .., last] => format!("{} {conjunction} {last}", first.join(", ")),
-    }
+    let phrases = items.iter().map(|item| item.as_str().into());
+    Sentence::enumerate(phrases, conjunction).unwrap_or_default().into()
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use protocol::{NodeId, NodeSet};
 use run_format::DisplayNames;
 use scene::Tier;
-use sim::{Phrase, Sentence, sentence};
+use sim::{Phrase, Sentence};
 
 /// The nodes of a run. The first group has the lowest ids.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -201,12 +201,7 @@ impl Roster {
     /// Like [`Self::names`], with the nodes as subjects.
     pub fn list(&self, nodes: impl IntoIterator<Item = NodeId>) -> Sentence {
         let phrase = |node: NodeId| node.phrase(&|node| self.display_name(node));
-        let mut names: Vec<Sentence> = nodes.into_iter().map(phrase).collect();
-        match names.pop() {
-            None => "nobody".into(),
-            Some(name) if names.is_empty() => name,
-            Some(last) => sentence!(self, "{} and {}", Sentence::join(names, ", "), last),
-        }
+        Sentence::enumerate(nodes.into_iter().map(phrase), "and").unwrap_or_else(|| "nobody".into())
     }
 
     /// The group of a node, and its index in that group.

@@ -216,12 +216,7 @@ impl Lanes {
     /// `s1, s2 and s3`.
     pub fn list(&self, nodes: NodeSet) -> Sentence {
         let phrase = |node: NodeId| node.phrase(&|node| self.display_name(node));
-        let mut names: Vec<Sentence> = nodes.iter().map(phrase).collect();
-        match names.pop() {
-            None => "nobody".into(),
-            Some(name) if names.is_empty() => name,
-            Some(last) => sentence!(self, "{} and {}", Sentence::join(names, ", "), last),
-        }
+        Sentence::enumerate(nodes.iter().map(phrase), "and").unwrap_or_else(|| "nobody".into())
     }
 
     /// These nodes, and the form of a verb for one of them or for several.
