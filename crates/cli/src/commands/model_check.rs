@@ -118,7 +118,7 @@ impl Options {
         let mut run = start.unwrap_or(default_run);
         // A given state sets the size, in place of the default check.
         if let Some(given) = entry.system.given_state()
-            && self.settings.iter().any(|setting| setting.key == given.key)
+            && self.settings.iter().any(|setting| setting.key == given.key())
         {
             run.config.retain(|setting| setting.key != "servers");
         }

@@ -103,15 +103,6 @@ pub fn stored_value(rows: &[&str]) -> String {
 }
 
 impl Notation {
-    /// The notation of the setting with this key, if that holds a given state.
-    pub fn of_setting(key: &str) -> Option<Self> {
-        match &*key.trim().to_ascii_lowercase() {
-            "logs" => Some(Self::Logs),
-            "accepted" => Some(Self::Acceptors),
-            _ => None,
-        }
-    }
-
     /// Writes stored rows with a label on each line, which leaves no doubt about their servers.
     pub fn write(self, rows: &[&str]) -> String {
         let lines = (1..).zip(rows).map(|(number, row)| self.label(number) + row);

@@ -1,7 +1,8 @@
 //! Runs as values: the content of a link, a file, an undo entry, a branch and a bug report.
 //!
 //! Settings, conditions and actions are stored as the text that the user types, and each system
-//! parses them. So a new command breaks no link, and this crate depends on no protocol.
+//! parses them. So a new command breaks no link, and this crate depends on no protocol. The few keys
+//! whose values it treats specially are in [`syntax`].
 //!
 //! A run has a *script*, the actions that its author planned, and *interventions*, the commands
 //! that a user entered while it ran. A *pause point* is an action after which playback stops.
@@ -19,6 +20,7 @@ pub mod pair;
 pub mod presentation;
 pub mod program;
 pub mod solution;
+pub mod syntax;
 pub mod text;
 mod varint;
 

@@ -4,18 +4,16 @@
 use super::alias::stored_fault;
 use super::check::collapse_spaces;
 use super::duration::join_units;
+use super::syntax::Syntax;
 use super::text::normalize_newlines;
 use super::{SavedRun, Trigger};
-
-/// The settings whose values are case-sensitive user data.
-const TEXT_SETTINGS: &[&str] = &["accepted", "services", "metadata", "parameters"];
 
 /// Represents a line break in an action, because links and input fields hold a single line.
 pub const LINE_BREAK: char = '⏎';
 
 /// The value of a setting in lower case, unless it holds the user's own text.
 pub fn setting_value(key: &str, value: &str) -> String {
-    if TEXT_SETTINGS.contains(&key) { value.to_owned() } else { value.to_lowercase() }
+    if Syntax::of(key).is_case_sensitive() { value.to_owned() } else { value.to_lowercase() }
 }
 
 /// Normalises the system name, settings, conditions and commands of a run, and the line endings of

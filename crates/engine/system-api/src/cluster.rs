@@ -66,7 +66,7 @@ impl Config {
     /// The system's hooks for a given state, if this run starts from one.
     pub fn given_state(&self) -> Option<&'static GivenState> {
         let is_set = |given: &&GivenState| {
-            !run_format::given::stored_rows(self.settings.text(given.key)).is_empty()
+            !run_format::given::stored_rows(self.settings.text(given.key())).is_empty()
         };
         self.system.given_state().filter(is_set)
     }

@@ -5,13 +5,14 @@
 
 use protocol::{NodeId, NodeSet};
 use run_format::given::{Notation, stored_rows};
+use run_format::syntax::SIZE_KEY;
 
 use crate::{Config, Disk, Roster, SettingError, SettingValues, Settings, Verdict};
 
 /// What a system supplies if its runs can start from a given state.
 pub struct GivenState {
-    /// The key of the setting with the rows.
-    pub key: &'static str,
+    /// How people write its rows. That decides the key of their setting.
+    pub notation: Notation,
     /// The keys of further settings that belong to the state.
     pub other_keys: &'static [&'static str],
     /// The keys of the settings that decide which states can occur.
@@ -40,14 +41,14 @@ impl GivenState {
     /// The values of the setting.
     pub const VALUES: SettingValues = SettingValues::Text(run_format::check::TEXT_MAX);
 
-    /// How people write its rows.
-    pub fn notation(&self) -> Notation {
-        Notation::of_setting(self.key).expect("the reader knows every given state")
+    /// The key of the setting with the rows.
+    pub const fn key(&self) -> &'static str {
+        self.notation.key()
     }
 
     /// Sets the number of servers to that of the rows, if there are any.
     pub fn set_size(&self, settings: &mut Settings, max: u8) -> Result<(), SettingError> {
-        let count = stored_rows(settings.text(self.key)).len();
+        let count = stored_rows(settings.text(self.key())).len();
         let noun = self.noun;
         if count == 0 {
             return Ok(());
@@ -57,17 +58,17 @@ impl GivenState {
                 self.error(max.into(), format!("these are {count} {noun}; enter at most {max}"))
             );
         }
-        if settings.is_set("servers") && settings.number("servers") != count as u64 {
-            let reason = format!("“{}” lists {count}. Enter {count}, or leave it out", self.key);
-            return Err(SettingError::new("servers", reason));
+        if settings.is_set(SIZE_KEY) && settings.number(SIZE_KEY) != count as u64 {
+            let reason = format!("“{}” lists {count}. Enter {count}, or leave it out", self.key());
+            return Err(SettingError::new(SIZE_KEY, reason));
         }
-        settings.set("servers", count.to_string());
+        settings.set(SIZE_KEY, count.to_string());
         Ok(())
     }
 
     /// An error in the row with this index.
     pub fn error(&self, row: usize, reason: String) -> SettingError {
-        SettingError { row: Some(row), ..SettingError::new(self.key, reason) }
+        SettingError { row: Some(row), ..SettingError::new(self.key(), reason) }
     }
 
     /// The error for a row that breaks a rule of the protocol.

@@ -35,7 +35,7 @@ impl Verdict {
     pub fn of(system: SystemRef, run: &SavedRun) -> Result<Option<Self>, SettingError> {
         let Some(given) = system.given_state() else { return Ok(None) };
         let settings = system.read_settings(&run.config)?;
-        if stored_rows(settings.text(given.key)).is_empty() {
+        if stored_rows(settings.text(given.key())).is_empty() {
             return Ok(None);
         }
         let config = match Config::read(system, run) {

@@ -40,6 +40,7 @@ mod rehearsal;
 mod roles;
 mod scenarios;
 mod sentences;
+mod setting_syntax;
 mod smoke;
 mod spotlight;
 mod status;

@@ -43,9 +43,9 @@ struct FormProps {
 #[function_component]
 fn Form(FormProps { run, notice, intent }: &FormProps) -> Html {
     let hooks = given::hooks(run).expect("only such a system has this dialog");
-    let current = hooks.notation().write(&given::rows(run));
+    let current = hooks.notation.write(&given::rows(run));
     // A draft belongs to the state that it began from, so a run with other logs shows its own.
-    let draft_key = format!("{DRAFT_KEY}.{}", hex_hash((hooks.key, &current)));
+    let draft_key = format!("{DRAFT_KEY}.{}", hex_hash((hooks.key(), &current)));
     let typed = use_state(|| StorageArea::Session.read(&draft_key).unwrap_or(current));
     let example = use_state(|| None::<String>);
     let text = example.as_ref().unwrap_or(&typed);
@@ -174,7 +174,7 @@ fn refusal(reason: &str, confirmed: Option<String>, set_text: &Callback<String>)
 
 /// An example only covers what the user has typed, until they edit it.
 fn heading(hooks: &GivenState, covered: &str, show: &Callback<Option<String>>) -> Html {
-    let notation = hooks.notation();
+    let notation = hooks.notation;
     let example = |&(title, rows): &(&'static str, &'static [&str])| {
         let onclick = show.reform(move |_| Some(notation.write(rows)));
         html! { <button type="button" class="button" {onclick}>{ title }</button> }

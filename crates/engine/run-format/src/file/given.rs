@@ -5,6 +5,7 @@ use toml::de::{DeTable, DeValue};
 use super::{FILE_MAX, Fields, FileError, repair, setting_text};
 use crate::check::collapse_spaces;
 use crate::given::{Notation, Remark, stored_rows, stored_value};
+use crate::syntax::{SIZE_KEY, Syntax};
 
 /// The stored value of the setting, and a warning if the file can mean something else.
 pub(super) fn read(
@@ -33,11 +34,11 @@ pub(super) fn read(
         located(Remark { line, message: format!("{message}. The run starts from {state}") })
     };
 
-    // A text in the stored form may be wrapped anywhere, and `servers` tells whether it is one.
+    // A text in the stored form may be wrapped anywhere, and the size tells whether it is one.
     let stored = between_commas.filter(|rows| rows.iter().all(|row| notation.is_stored(row)));
     let count = reading.as_ref().map_or(0, |reading| reading.rows.len());
     if let Some(rows) = stored.filter(|rows| rows.len() != count) {
-        let servers = config.value("servers").and_then(setting_text);
+        let servers = config.value(SIZE_KEY).and_then(setting_text);
         if reading.is_err() || servers == Some(rows.len().to_string()) {
             let value = stored_value(&rows);
             let is_wrapped = text.as_deref().is_some_and(|text| text.trim().contains('\n'));
@@ -87,7 +88,7 @@ pub fn warnings(text: &str) -> Vec<String> {
 
 fn add_warnings(table: &Fields<'_>, found: &mut Vec<String>) {
     for (key, value) in table.in_order() {
-        if let Some(notation) = Notation::of_setting(key)
+        if let Syntax::Rows(notation) = Syntax::of(key)
             && let Ok((_, Some(warning))) = read(table, key, notation)
         {
             found.push(warning.to_string());

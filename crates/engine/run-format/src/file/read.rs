@@ -16,9 +16,9 @@ use crate::alias::{standard_invariant, stored_condition, stored_key};
 use crate::check::{ACTIONS_MAX, RunField, clean_text, collapse_spaces, validate};
 use crate::duration::parse_us;
 use crate::file::repair::repair;
-use crate::given::Notation;
 use crate::presentation::{NAMES_MAX, Presentation};
 use crate::solution::{CHOICE_MAX, CHOICES_MAX};
+use crate::syntax::Syntax;
 use crate::{
     Action, ClockMode, DisplayNames, Expect, Intervention, Program, RecordedDigest, SavedPosition,
     SavedRun, Setting, Solution, SourceFile, Suspension, Trigger,
@@ -228,9 +228,11 @@ fn read_config(root: &Fields<'_>) -> Result<Vec<Setting>, FileError> {
     let setting = |(key, value): (&str, &DeValue<'_>)| {
         let expected =
             "a number, a quoted string, a list of quoted strings without commas, true or false";
-        let value = match Notation::of_setting(key) {
-            Some(notation) => super::given::read(&config, key, notation)?.0,
-            None => setting_text(value).ok_or_else(|| config.wrong_type(key, expected))?,
+        let value = match Syntax::of(key) {
+            Syntax::Rows(notation) => super::given::read(&config, key, notation)?.0,
+            Syntax::Keywords | Syntax::Text => {
+                setting_text(value).ok_or_else(|| config.wrong_type(key, expected))?
+            }
         };
         let key = stored_key(&collapse_spaces(key)).to_owned();
         Ok(Setting { key, value: collapse_spaces(&value) })

@@ -7,7 +7,8 @@ use std::fmt::{self, Write};
 use super::multiline::{Multiline, StringTracker};
 use crate::alias::stored_invariant;
 use crate::duration::show_us;
-use crate::given::{EMPTY_ROW, Notation, stored_rows};
+use crate::given::{EMPTY_ROW, stored_rows};
+use crate::syntax::Syntax;
 use crate::{Action, ClockMode, Expect, Presentation, Program, SavedRun, Trigger};
 
 /// Writes a run as a file.
@@ -42,7 +43,7 @@ fn write_run(run: &SavedRun, text: &mut String) -> fmt::Result {
         for setting in &run.config {
             let rows = stored_rows(&setting.value);
             // As one text, its commas could be read in two ways.
-            if Notation::of_setting(&setting.key).is_some() && !rows.is_empty() {
+            if matches!(Syntax::of(&setting.key), Syntax::Rows(_)) && !rows.is_empty() {
                 let rows: Vec<&str> = rows
                     .into_iter()
                     .map(|row| if row.is_empty() { EMPTY_ROW } else { row })

@@ -14,7 +14,7 @@ pub fn hooks(run: &SavedRun) -> Option<&'static GivenState> {
 /// The rows of the given state. There are none if the run starts from empty disks.
 pub fn rows(run: &SavedRun) -> Vec<&str> {
     let Some(given) = hooks(run) else { return Vec::new() };
-    let setting = run.config.iter().find(|setting| setting.key == given.key);
+    let setting = run.config.iter().find(|setting| setting.key == given.key());
     setting.map(|setting| stored_rows(&setting.value)).unwrap_or_default()
 }
 
@@ -23,12 +23,12 @@ pub fn rows(run: &SavedRun) -> Vec<&str> {
 pub fn replace(run: &mut SavedRun, rows: &[&str]) -> Result<(), String> {
     let Some(given) = hooks(run) else { return Ok(()) };
     run.config
-        .retain(|setting| setting.key != given.key && !given.other_keys.contains(&&*setting.key));
+        .retain(|setting| setting.key != given.key() && !given.other_keys.contains(&&*setting.key));
     if !rows.is_empty() {
         super::change_setting(run, "servers", &rows.len().to_string())?;
         // The rows set the size, so that whoever edits the run need not keep both equal.
         run.config.retain(|setting| setting.key != "servers");
-        settings::set(run, given.key, &stored_value(rows));
+        settings::set(run, given.key(), &stored_value(rows));
         crate::drop_unused_names(run);
     }
     Ok(())
@@ -69,7 +69,7 @@ pub(super) fn resize(run: &mut SavedRun, count: usize) {
     {
         rows.resize(count, EMPTY_ROW);
         let value = stored_value(&rows);
-        settings::set(run, given.key, &value);
+        settings::set(run, given.key(), &value);
     }
 }
 

@@ -3,7 +3,7 @@
 
 use paxos::{Ballot, Disk, Node, Proposal, Record};
 use protocol::{NodeId, NodeSet, Process, SortedMap};
-use run_format::given::{EMPTY_ROW, stored_rows};
+use run_format::given::{EMPTY_ROW, Notation, stored_rows};
 use system_api::{
     Config, ForcedValue, GivenState, Prediction, Roster, SettingError, Settings, Verdict,
 };
@@ -14,7 +14,7 @@ use crate::system::core_config;
 const ROUND_MAX: u32 = 9_999;
 
 pub(crate) const GIVEN: GivenState = GivenState {
-    key: "accepted",
+    notation: Notation::Acceptors,
     other_keys: &[],
     rule_keys: &[quorums::PHASE_1.key, quorums::PHASE_2.key],
     noun: "acceptors",
@@ -49,7 +49,7 @@ pub(crate) fn read(
     config: &paxos::Config,
 ) -> Result<Acceptances, SettingError> {
     let about = |acceptor, reason| format!("{} {reason}", roster.name(acceptor));
-    let rows = stored_rows(settings.text(GIVEN.key));
+    let rows = stored_rows(settings.text(GIVEN.key()));
     let mut accepted = Acceptances::default();
     for (row, (acceptor, text)) in config.acceptors.iter().zip(rows).enumerate() {
         if !matches!(text, "" | EMPTY_ROW) {

@@ -3,7 +3,7 @@
 use kv_server::Disk;
 use protocol::NodeId;
 use raft::{Entry, Term};
-use run_format::given::{EMPTY_ROW, stored_rows};
+use run_format::given::{EMPTY_ROW, Notation, stored_rows};
 use system_api::{Candidacy, Config, GivenState, Prediction, SettingError, Settings, Verdict};
 
 use crate::config::ClusterConfig;
@@ -12,7 +12,7 @@ use crate::config::ClusterConfig;
 pub(crate) const TERM_MAX: u64 = 99;
 
 pub(crate) const GIVEN: GivenState = GivenState {
-    key: "logs",
+    notation: Notation::Logs,
     other_keys: &["term"],
     rule_keys: &[],
     noun: "logs",
@@ -53,7 +53,7 @@ pub(crate) const GIVEN: GivenState = GivenState {
 /// The term of each given entry, or the first rule that the logs break.
 pub(crate) fn logs(settings: &Settings) -> Result<Vec<Vec<u64>>, SettingError> {
     let mut logs: Vec<Vec<u64>> = Vec::new();
-    for (row, text) in stored_rows(settings.text(GIVEN.key)).into_iter().enumerate() {
+    for (row, text) in stored_rows(settings.text(GIVEN.key())).into_iter().enumerate() {
         let name = format!("s{}", row + 1);
         let log = parse_log(text).map_err(|reason| GIVEN.error(row, format!("{name} {reason}")))?;
         if let Some(reason) = falling_term(&log) {

@@ -34,7 +34,7 @@ pub(super) struct Preview {
 impl Draft {
     /// The state gets the rules of the run that is open.
     pub(super) fn read(open: &SavedRun, text: &str) -> Self {
-        let notation = hooks(open).notation();
+        let notation = hooks(open).notation;
         let reading = match notation.read(text) {
             Ok(reading) => reading,
             Err(error) => return Self::refused(&error, None),
@@ -76,7 +76,7 @@ impl Preview {
             return Err(SettingError::general(reason));
         }
         let system = catalog::find(&open.system).expect("its playground is open").system;
-        let key = hooks(open).key;
+        let key = hooks(open).key();
         // The playground's settings give the servers their names. They have no spares yet.
         let settings = system.playground().into_iter().flat_map(|playground| playground.settings);
         let mut run = SavedRun::new(&open.system);

@@ -8,6 +8,7 @@ use toml::de::{DeInteger, DeString, DeTable, DeValue};
 use super::{FileError, invalid};
 use crate::check::clean_text;
 use crate::duration::parse_us;
+use crate::given::Notation;
 
 /// One table of a TOML file. Names match in any letter case, and an absent field is `None`.
 #[derive(Debug)]
@@ -38,8 +39,10 @@ impl<'t> Fields<'t> {
             let name = names.iter().find(|name| name.eq_ignore_ascii_case(key.get_ref()));
             let input = abbreviate(key.get_ref());
             let name = name.ok_or_else(|| {
-                if names.contains(&"config") && ["state", "logs", "accepted"].contains(&&*input) {
-                    let advice = "to start from a state, put `logs` (Raft) or `accepted` (Paxos) in `[config]`";
+                let keys = Notation::ALL.map(Notation::key);
+                if names.contains(&"config") && (input == "state" || keys.contains(&&*input)) {
+                    let keys = keys.join("` or `");
+                    let advice = format!("to start from a state, put `{keys}` in `[config]`");
                     return invalid(line(), format!("unknown field `{input}`; {advice}"));
                 }
                 let closest =

@@ -180,7 +180,7 @@ fn field_errors_have_line_numbers() {
     for (rest, expected) in [
         (
             "[state]",
-            "Line 2: unknown field `state`; to start from a state, put `logs` (Raft) or `accepted` (Paxos) in `[config]`",
+            "Line 2: unknown field `state`; to start from a state, put `logs` or `accepted` in `[config]`",
         ),
         ("Titel = 1", "Line 2: unknown field `Titel`; did you mean `title`?"),
         ("\nseed = 1\nlap = 1\n[zzz]\na = 1", "Line 4: unknown field `lap`; did you mean `lab`?"),
