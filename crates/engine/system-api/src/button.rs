@@ -63,6 +63,12 @@ impl Button {
         Self { first: Some(FirstAction { nodes: "s", label, for_leader: Some(false) }), ..self }
     }
 
+    /// The words of its command before any placeholder: `put`, `get -w`. They identify it among
+    /// the first actions of a node.
+    pub fn verb(&self) -> &'static str {
+        self.command.split_once(" {").map_or(self.command, |(words, _)| words)
+    }
+
     /// Whether its command is complete after the name of a node.
     pub fn is_in_menu(&self) -> bool {
         !self.command.contains('{')

@@ -52,7 +52,7 @@ pub enum Cue {
 /// What a user does in a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Act {
-    /// Selects this node, and presses the system's button with this label.
+    /// Selects this node, and presses the system's button with this [verb](crate::Button::verb).
     Press(&'static str, &'static str),
     /// Crashes this node.
     Crash(&'static str),

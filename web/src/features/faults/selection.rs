@@ -105,7 +105,7 @@ fn of_node(pane: &Pane, typing_for: Option<ActorId>, intent: &Callback<Intent>) 
     let faults = possible_faults(actions, &faults, pane.lit.and_then(Act::fault), intent);
     // A lesson's bar has no room for the requests of a candidate.
     let has_verbs = !is_candidate || pane.run.simulation.playground().is_some();
-    let lit = if let Some(Act::Press(_, label)) = pane.lit { Some(label) } else { None };
+    let lit = if let Some(Act::Press(_, verb)) = pane.lit { Some(verb) } else { None };
     // A field invites typing, so it is not shown while letters are shortcuts, of which X crashes.
     let field = match (typing_for == pane.selected_actor(), is_client) {
         (true, _) => Field::Shown,
@@ -137,7 +137,7 @@ enum Field {
 struct VerbFormProps {
     verbs: Verbs,
     field: Field,
-    /// The label of the button that **Show me** points at.
+    /// The verb of the button that **Show me** points at.
     lit: Option<&'static str>,
     intent: Callback<Intent>,
 }
@@ -163,7 +163,7 @@ fn VerbForm(VerbFormProps { verbs, field, lit, intent }: &VerbFormProps) -> Html
     let button = |(index, action): (usize, &MenuAction)| {
         let pressed = intent_of(action);
         let is_default = index == 0 && verbs.example.is_some() && lit.is_none();
-        let light = (*lit == Some(&action.label)).then_some("is-lit");
+        let light = (*lit == Some(&action.verb)).then_some("is-lit");
         html! {
             <button
                 type="button"

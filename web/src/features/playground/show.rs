@@ -186,13 +186,13 @@ pub(crate) fn point(act: Option<Act>, pane: &mut Pane, fx: &mut Effects) {
 pub(crate) fn perform(act: Act, session: &mut Session, fx: &mut Effects) {
     let pane = &session.runs.active;
     match act {
-        Act::Press(node, label) => {
+        Act::Press(node, verb) => {
             let verbs = &pane.data.verbs;
-            let Some(verb) = verbs.actions.iter().find(|verb| verb.label == label) else {
-                return fx.notify(format!("{node} does not offer “{label}” now"));
+            let Some(action) = verbs.actions.iter().find(|action| action.verb == verb) else {
+                return fx.notify(format!("{node} does not offer “{verb}” now"));
             };
             let text = verbs.example.unwrap_or_default().to_owned();
-            FaultIntent::Verb { command: verb.command.clone(), text }.apply(session, fx);
+            FaultIntent::Verb { command: action.command.clone(), text }.apply(session, fx);
         }
         Act::Crash(_) | Act::Restart(_) | Act::Pause(_) | Act::Resume(_) | Act::Isolate(_) => {
             session.inject_verb(act.fault().expect("these are faults"), fx);

@@ -26,7 +26,7 @@ const EXPERIMENTS: &[Experiment] = &[
         task: "Let c1 create a znode.",
         question: "Which servers get the znode?",
         settings: &[],
-        steps: &[(Then, Press("c1", "Create"))],
+        steps: &[(Then, Press("c1", "create"))],
         moment: AfterMs(60),
         answer: "s1, s2 and s3 all have /x. It was committed as soon as two of them had it.",
     },

@@ -15,7 +15,7 @@ impl User {
         user.inject("crash s4");
         user.row(PlaygroundIntent::ShowMe);
         user.frames(8);
-        assert_eq!((user.0.pane().lit, user.interventions()), (Some(Act::Press("c1", "Write")), 1));
+        assert_eq!((user.0.pane().lit, user.interventions()), (Some(Act::Press("c1", "put")), 1));
         user
     }
 

@@ -27,7 +27,7 @@ impl Faults<'_> {
         let example = self.example(playground);
         let action = menu_action(
             world,
-            "",
+            button.verb(),
             Verbs::fill(&command, example).ok()?,
             button.label.to_owned(),
             "",

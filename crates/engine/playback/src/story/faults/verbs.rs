@@ -36,7 +36,8 @@ impl Faults<'_> {
             }
             let command = button.command_for(&self.world.name(node));
             let filled = Verbs::fill(&command, example).expect("an example fits its commands");
-            let action = menu_action(self.world, "", filled, first.label.to_owned(), button.help);
+            let label = first.label.to_owned();
+            let action = menu_action(self.world, button.verb(), filled, label, button.help);
             if action.disabled.is_none() {
                 actions.push(MenuAction { command, ..action });
             }
