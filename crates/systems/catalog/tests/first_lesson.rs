@@ -26,6 +26,16 @@ fn checker_is_silent_until_the_user_acts() {
 }
 
 #[test]
+fn checker_speaks_where_the_author_names_its_invariant() {
+    let mut frame = at_stop("split-brain", 4).frame();
+    let (stop, name) = (frame.pause_point.unwrap(), frame.reported.clone().unwrap().invariant);
+    frame.script[stop].question = "Which invariant is violated?".to_owned();
+    assert!(frame.told_violation().is_none(), "that would give the answer away");
+    frame.script[stop].caption = format!("That violates {}.", name.to_uppercase());
+    assert!(frame.told_violation().is_some());
+}
+
+#[test]
 fn diagnosis_knows_the_injected_rule() {
     let sim = at_stop("split-brain", 4);
     assert_eq!(sim.0.inspector().diagnosis(), None, "each side is a quorum under that rule");

@@ -94,17 +94,17 @@ impl Frame {
         !self.can_undo && (self.pause_point.is_some() || self.stops.has_next())
     }
 
-    /// The violation to report, unless the author tells the run and does not speak of it here.
+    /// The violation to report, unless the author tells the run and does not name its invariant here.
     pub fn told_violation(&self) -> Option<&ViolationReport> {
         let report = self.reported.as_ref()?;
-        let is_subject = self.caption_has(&report.invariant) || self.caption_has("invariant");
-        (!self.is_told() || is_subject).then_some(report)
+        (!self.is_told() || self.stop_names(&report.invariant)).then_some(report)
     }
 
-    fn caption_has(&self, words: &str) -> bool {
+    /// A script has no field for what a stop is about, so its author says that by using the name.
+    fn stop_names(&self, invariant: &str) -> bool {
         let Some(index) = self.pause_point else { return false };
         let ScriptAction { caption, question, .. } = &self.script[index];
-        format!("{caption} {question}").to_lowercase().contains(&words.to_lowercase())
+        format!("{caption} {question}").to_lowercase().contains(&invariant.to_lowercase())
     }
 }
 
