@@ -20,8 +20,9 @@ fn main() -> io::Result<()> {
         plain += &deck_entry(&name(&deck.with_extension("")), &deck)?;
     }
     fs::write(out.join("decks.rs"), format!("&[{plain}]"))?;
-    let (mut decks, mut others) = (String::new(), String::new());
+    let (mut decks, mut others, mut titles) = (String::new(), String::new(), String::new());
     for lesson in entries(Path::new(LESSONS))?.iter().filter(|path| path.is_dir()) {
+        titles += &title_entry(lesson)?;
         for file in entries(lesson)? {
             if name(&file) == "deck.toml" {
                 decks += &deck_entry(&name(lesson), &file)?;
@@ -33,7 +34,15 @@ fn main() -> io::Result<()> {
         }
     }
     fs::write(out.join("lesson_decks.rs"), format!("&[{decks}]"))?;
+    fs::write(out.join("exercise_titles.rs"), format!("&[{titles}]"))?;
     fs::write(out.join("lesson_code.rs"), format!("&[{others}]"))
+}
+
+/// The name of a lesson and the title of its exercise, which the gallery needs before the code.
+fn title_entry(lesson: &Path) -> io::Result<String> {
+    let text = fs::read_to_string(lesson.join("exercise.toml"))?;
+    let title = text.lines().find_map(|line| line.strip_prefix("title = "));
+    Ok(format!("({:?}, {}),", name(lesson), title.expect("an exercise begins with its title")))
 }
 
 /// Writes the files of the retired slides, and apart from them their ids, which the page needs earlier.

@@ -52,6 +52,12 @@ pub fn exercise(lesson: &str) -> Option<Exercise> {
     read_exercise(lesson, "exercise.toml")
 }
 
+/// The title of that exercise, which need not have loaded.
+pub fn exercise_title(lesson: &str) -> Option<&'static str> {
+    const TITLES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/exercise_titles.rs"));
+    TITLES.iter().find(|(name, _)| *name == lesson).map(|(_, title)| *title)
+}
+
 /// The faults that the protocols of a lesson claim to tolerate, as an exercise with only random
 /// checks. Each solution is a correct protocol, and each starter a flawed one.
 pub fn claims(lesson: &str) -> Option<Exercise> {

@@ -38,26 +38,18 @@ pub(super) fn summaries(library: &Library, passed: &[String]) -> Vec<ExerciseSum
 
 /// The exercise of a lesson as its deck introduces it. Its own file comes with the lesson's code.
 fn of_lesson(lesson: &decks::BuiltIn) -> Option<ExerciseSummary> {
+    let title = lessons::exercise_title(lesson.name)?;
     lesson.outline().slides.into_iter().find_map(|slide| {
         let Content::Card(card) = slide.content else { return None };
         (!card.exercise.is_empty()).then(|| ExerciseSummary {
             id: lesson.name.to_owned(),
-            title: title_of_card(&card.title),
+            title: title.to_owned(),
             about: card.subtitle,
             step_titles: Vec::new(),
             steps_passed: 0,
             is_from_file: false,
         })
     })
-}
-
-/// “Two-phase commit” for the card “Exercise: two-phase commit”.
-fn title_of_card(title: &str) -> String {
-    let mut title = title.trim_start_matches("Exercise: ").to_owned();
-    if let Some(initial) = title.get_mut(..1) {
-        initial.make_ascii_uppercase();
-    }
-    title
 }
 
 fn summary(Entry { exercise, is_built_in }: &Entry, passed: &[String]) -> ExerciseSummary {
@@ -76,7 +68,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn card_gives_title_of_exercise() {
+    fn lesson_gives_title_of_exercise() {
         for lesson in lessons::all() {
             let exercise = lessons::exercise(lesson.name).unwrap();
             assert_eq!(of_lesson(lesson).unwrap().title, exercise.title);
