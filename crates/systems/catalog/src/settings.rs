@@ -7,23 +7,21 @@ use view_model::{Bug, SettingForm};
 
 /// The keys of the cluster size.
 const SIZE: &[&str] = &["servers", "replicas"];
+/// The keys of the timeout after which a server suspects its leader.
+const LEADER_TIMEOUT: &[&str] = &["election-timeout", "patience"];
 /// Keys that mean the same in all systems, whatever their labels.
-const SYNONYMS: [&[&str]; 3] = [SIZE, &["clients"], &["snapshot-count"]];
-/// The labels of the timeout after which a server suspects its leader.
-const LEADER_TIMEOUT: [&str; 2] = ["Election timeout", "View-change timeout"];
+const SYNONYMS: [&[&str]; 4] = [SIZE, LEADER_TIMEOUT, &["clients"], &["snapshot-count"]];
 
 /// Whether two settings of different systems mean the same. An equal key is not enough: the
 /// `window` of Multi-Paxos is not that of PBFT.
 pub(crate) fn is_equivalent(one: &SettingForm, other: &SettingForm) -> bool {
     let contains_both = |keys: &&[&str]| keys.contains(&&*one.key) && keys.contains(&&*other.key);
-    (one.key == other.key && one.label == other.label)
-        || SYNONYMS.iter().any(contains_both)
-        || (is_leader_timeout(one) && is_leader_timeout(other))
+    (one.key == other.key && one.label == other.label) || SYNONYMS.iter().any(contains_both)
 }
 
 /// Whether this is the timeout after which a server suspects its leader.
 pub(crate) fn is_leader_timeout(form: &SettingForm) -> bool {
-    LEADER_TIMEOUT.contains(&&*form.label)
+    LEADER_TIMEOUT.contains(&&*form.key)
 }
 
 /// Whether this is the cluster size.

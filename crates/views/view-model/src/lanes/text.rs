@@ -40,7 +40,7 @@ pub(crate) fn key_list(keys: &[String]) -> Sentence {
 impl Lanes {
     /// The heading of a lane: `Leader`, `Lock holder` or `List of c1`.
     pub fn title(&self, topic: &Topic) -> String {
-        let count = self.lanes.iter().filter(|lane| lane.topic.is_like(topic)).count();
+        let count = self.count_like(topic);
         let leader = self.leader_noun();
         let request = self.terms.request;
         let title = match topic {
@@ -72,14 +72,21 @@ impl Lanes {
     /// The headings of a lane in a picture, longest first. They say whether a leader is a server or
     /// a client, which the [title](Self::title) cannot: programs select a lane by it.
     pub fn headings(&self, topic: &Topic) -> Vec<String> {
-        let title = self.title(topic);
         match topic {
-            Topic::Holder(_) if title == "Leader" => vec!["Leading client".into(), "Client".into()],
+            Topic::Holder(Resource { kind: ResourceKind::Election, .. })
+                if self.count_like(topic) <= 1 =>
+            {
+                vec!["Leading client".into(), "Client".into()]
+            }
             Topic::Leader if self.terms.has_candidates => {
                 vec!["Leading server".into(), "Server".into()]
             }
-            _ => vec![title],
+            _ => vec![self.title(topic)],
         }
+    }
+
+    fn count_like(&self, topic: &Topic) -> usize {
+        self.lanes.iter().filter(|lane| lane.topic.is_like(topic)).count()
     }
 
     /// What the leader of the servers is called. Where clients elect a leader too, it needs a name
