@@ -93,13 +93,13 @@ impl Workspace {
 
     /// Starts the active run again, without the user's interventions.
     pub(crate) fn restart(&mut self, restart: &Restart, fx: &mut Effects) {
-        let saved = match restart.of(&self.pane().run) {
+        let saved = match restart.of(self.pane()) {
             Ok(saved) => saved,
             Err(error) => return restart.report(error, &self.pane().data.settings, fx),
         };
         match restart {
             Restart::Same | Restart::NextSeed => {
-                let other = self.session.runs.other().and_then(|it| restart.of(&it.run).ok());
+                let other = self.session.runs.other().and_then(|it| restart.of(it).ok());
                 if self.reopen(saved, fx) {
                     self.compare_with(other, fx);
                 }

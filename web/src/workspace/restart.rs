@@ -5,7 +5,8 @@ use run_format::check::RunField::SettingValue;
 use run_format::{ClockMode, SavedRun, alias};
 use view_model::{Bug, SettingForm};
 
-use crate::pane::run::{Run, System};
+use crate::pane::Pane;
+use crate::pane::run::System;
 use crate::ui::effect::{Effect, Effects};
 use crate::ui::notice::Notice;
 
@@ -24,8 +25,9 @@ pub(crate) enum Restart {
 }
 
 impl Restart {
-    /// The run that starts in the place of this one.
-    pub(super) fn of(&self, run: &Run) -> Result<SavedRun, FieldError> {
+    /// The run that starts in the place of this pane's.
+    pub(super) fn of(&self, pane: &Pane) -> Result<SavedRun, FieldError> {
+        let run = &pane.run;
         let mut saved = run.without_interventions();
         match self {
             Self::Same => {}
@@ -39,16 +41,20 @@ impl Restart {
                     change_setting(&mut saved, key, value)?;
                 }
             }
-            Self::Bug(bug) => {
-                for (key, value) in bug.iter().flat_map(|bug| bug.needs) {
+            Self::Bug(None) => {
+                if let Some(bug) = pane.data.frame.bug {
+                    catalog::remove_bug(&mut saved, bug);
+                }
+            }
+            Self::Bug(Some(bug)) => {
+                for (key, value) in bug.needs {
                     change_setting(&mut saved, key, value)?;
                 }
                 // The title of "The same, with the rule" says that there is no bug.
-                if bug.is_some() && catalog::removed_bug(run.system, &saved).is_some() {
+                if catalog::removed_bug(run.system, &saved).is_some() {
                     saved.title.clear();
                 }
-                let name = bug.map_or("none", |bug| bug.name);
-                change_setting(&mut saved, run_format::BUG_KEY, name)?;
+                change_setting(&mut saved, run_format::BUG_KEY, bug.name)?;
             }
         }
         catalog::drop_unused_names(&mut saved);
@@ -103,17 +109,19 @@ fn change_setting(saved: &mut SavedRun, key: &str, value: &str) -> Result<(), Fi
 mod tests {
     use super::*;
     use crate::pane::run::Origin;
+    use crate::test_support::workspace;
 
     #[test]
     fn changes_only_what_it_names() {
         let saved = SavedRun { seed: 999_999, ..SavedRun::new("raft") };
-        let run = Run::open(saved.clone(), Origin::Page).unwrap();
+        let mut page = workspace("");
+        page.open(saved.clone(), Origin::Page, &mut Effects::default()).unwrap();
         for (restart, expected) in [
             (Restart::Same, saved.clone()),
             (Restart::NextSeed, SavedRun { seed: 0, ..saved.clone() }),
             (Restart::ToggleClock, SavedRun { clock: ClockMode::Stopped, ..saved }),
         ] {
-            assert_eq!(restart.of(&run).unwrap(), expected);
+            assert_eq!(restart.of(page.pane()).unwrap(), expected);
         }
     }
 }

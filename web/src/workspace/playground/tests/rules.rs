@@ -144,6 +144,19 @@ fn shared_moment_shows_its_violation() {
 }
 
 #[test]
+fn removing_a_bug_brings_back_the_replicas_that_it_took() {
+    let mut user = User::play("pbft");
+    let size = |user: &User| user.0.pane().data.frame.scene.actors.len();
+    let before = size(&user);
+    let mut bugs = user.0.pane().run.system.bugs.iter();
+    let bug = bugs.find(|bug| bug.needs.iter().any(|(key, _)| *key == "replicas")).unwrap();
+    user.inject_bug(Some(bug.name));
+    assert!(size(&user) < before);
+    user.inject_bug(None);
+    assert_eq!((size(&user), user.0.pane().data.frame.bug), (before, None));
+}
+
+#[test]
 fn captions_stop_where_a_bug_changes_the_run() {
     let mut user = User::open("#scenario=election-restriction");
     let written = user.captions();
