@@ -1,7 +1,8 @@
 //! The pictures and the results in the manual are those of the current code.
 //!
 //! The long tier measures every row of the results again, and writes the full reports to
-//! `target/results`. The default tier only has time for one.
+//! `target/results`. The default tier runs the same commands with small limits, and compares what
+//! those can show: the coverage goals of each system, and the whole row of each short search.
 
 use std::fs;
 use std::path::Path;
@@ -17,6 +18,12 @@ const HINT: &str = "see “Add a system” in CONTRIBUTING.md";
 const CARD_SIZE: &str = "440x220";
 /// The seeds of `docs/results/fuzzing.md`.
 const SEEDS: &str = "0..2000";
+/// The seeds of the default tier.
+const FEW_SEEDS: &str = "0..2";
+/// The most states of a search that the default tier completes. Three systems have fewer.
+const SHORT_SEARCH_MAX: u64 = 11_000;
+/// How many states of any other search it visits.
+const FEW_STATES: &str = "2000";
 /// The limit on the search for one bug in `docs/results/model-checking.md`.
 const BUG_STATES_MAX: &str = "100000";
 
@@ -54,11 +61,13 @@ macro_rules! results_of {
 
         $(mod $system {
             #[test]
+            #[ignore = "slow: plays fuzz runs"]
             fn fuzzing_results_are_current() {
                 super::assert_fuzzing_row(stringify!($system));
             }
 
             #[test]
+            #[ignore = "slow: runs a model check"]
             fn model_checking_results_are_current() {
                 super::assert_model_checking_row(stringify!($system));
             }
@@ -87,11 +96,14 @@ fn every_system_has_results() {
 
 fn assert_fuzzing_row(system: &str) {
     let documented = row(&read_file("docs/results/fuzzing.md", HINT), system);
+    let report = run(system, "fuzz", &["--seeds", test_tier::pick(FEW_SEEDS, SEEDS)]);
+    let goals = report["coverage"].as_array().unwrap();
     if !test_tier::is_long() {
+        let (_, goal_count) = documented[1].split_once(" of ").unwrap();
+        assert_eq!(goal_count, goals.len().to_string());
+        assert_eq!(documented[4], report["failed"].to_string());
         return;
     }
-    let report = run(system, "fuzz", &["--seeds", SEEDS]);
-    let goals = report["coverage"].as_array().unwrap();
     let reached = goals.iter().filter(|goal| goal["runs"] != 0).count();
     let stalls = report["expected_stalls"].as_array().unwrap();
     let stalls: u64 = stalls.iter().map(|it| it["runs"].as_u64().unwrap()).sum();
@@ -107,14 +119,23 @@ fn assert_fuzzing_row(system: &str) {
 
 fn assert_model_checking_row(system: &str) {
     let documented = row(&read_file("docs/results/model-checking.md", HINT), system);
-    if system != "raft" && !test_tier::is_long() {
-        return;
+    let [states, depth] = [0, 1].map(|column| documented[column].parse::<u64>().unwrap());
+    if SHORT_SEARCH_MAX < states && !test_tier::is_long() {
+        return assert_search_goes_on(system, depth);
     }
     let report = run(system, "model-check", &[]);
     assert_eq!(report["counterexample"], Value::Null);
     let complete = if report["result"] == "complete" { "yes" } else { "no" };
     let measured = [report["states"].to_string(), report["depth"].to_string(), complete.into()];
     assert_eq!(documented[..3], measured);
+}
+
+/// Checks the start of a long search: it finds nothing, does not end, and is within this depth.
+fn assert_search_goes_on(system: &str, depth_max: u64) {
+    let report = run(system, "model-check", &["--max-states", FEW_STATES]);
+    assert_eq!(report["counterexample"], Value::Null);
+    assert_ne!(report["result"], "complete");
+    assert!(report["depth"].as_u64().unwrap() <= depth_max, "{report}");
 }
 
 fn assert_count_of_bugs(system: &str) {
@@ -146,10 +167,12 @@ fn row(page: &str, system: &str) -> Vec<String> {
     cells.trim_end_matches('|').split('|').map(|cell| cell.trim().replace(',', "")).collect()
 }
 
-/// Runs a command, and saves and returns its report.
+/// Runs a command, and returns its report. The long tier also saves that.
 fn run(system: &str, command: &str, options: &[&str]) -> Value {
     let output = synod(&[&[command, system, "--json"], options].concat(), "");
-    save(&format!("{command}-{system}.json"), &output.stdout);
+    if test_tier::is_long() {
+        save(&format!("{command}-{system}.json"), &output.stdout);
+    }
     output.json()
 }
 
