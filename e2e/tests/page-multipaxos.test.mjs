@@ -36,7 +36,7 @@ test("a gap in the slots is visible, and a new leader fills it", async () => {
 
 test("a client writes, and every server executes it", async () => {
   const page = await synod.openPage();
-  await page.selectOption(".crumb-lab", "multipaxos");
+  await page.selectOption(".crumb-system", "multipaxos");
   await api(page).pause();
   await api(page).seek(1000000);
   await api(page).inject("c1 put q 42");

@@ -62,7 +62,7 @@ for (const [theme, size] of variants()) {
 
 test("a system without experiments says why, and names those that have them", async () => {
   const page = await synod.openPage();
-  await page.selectOption(".crumb-lab", "zookeeper");
+  await page.selectOption(".crumb-system", "zookeeper");
   await choose(page, "tools", "compare");
   await page.click("#do-experiments");
   await page.waitForSelector("#dialog-close:focus");

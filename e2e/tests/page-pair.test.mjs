@@ -104,7 +104,7 @@ test("a fault can stay on one side, and an unknown command changes nothing on th
   await eventually.match(() => page.textContent(".notices"), /^Not applied to Raft: /);
   await page.click("#do-alone");
   assert.equal((await state()).beside, undefined);
-  await eventually.equal(() => page.inputValue(".crumb-lab"), "pbft", "the selected run stays");
+  await eventually.equal(() => page.inputValue(".crumb-system"), "pbft", "the selected run stays");
   await page.done();
 });
 

@@ -204,7 +204,7 @@ fn systems(current: &str, intent: &Callback<Intent>) -> Html {
     let unlisted = Some(&catalog::user_node::LISTING).filter(|it| it.name == current);
     html! {
         <select
-            class="crumb-lab"
+            class="crumb-system"
             id={SYSTEM_FIELD}
             aria-label="System"
             title={action_info(PageAction::System).title()}
