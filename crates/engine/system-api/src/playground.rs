@@ -38,7 +38,7 @@ pub struct Playground {
     /// The command with which a client becomes a candidate, if clients can hold an election.
     pub join: Option<&'static str>,
     /// Whether its logs show nextIndex and matchIndex.
-    pub shows_progress: bool,
+    pub shows_next_index: bool,
     /// The labels of the inspector's facts that a selected server shows below the logs.
     pub key_facts: &'static [&'static str],
     /// A request that the selected leader offers. A client sends it to that server, which is `{node}`.
@@ -66,7 +66,7 @@ impl Playground {
         switches: &[],
         examples: &["x = 7", "x = 8", "x = 9"],
         join: None,
-        shows_progress: false,
+        shows_next_index: false,
         key_facts: &[],
         leader_button: None,
         buttons: &[],

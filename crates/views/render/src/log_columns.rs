@@ -64,7 +64,7 @@ pub fn non_column_width(panel: &LogPanel, scene: &Scene) -> f64 {
 pub fn room(panels: &[Panel], scene: &Scene) -> Option<u16> {
     let width = |panel: &Panel| {
         let Panel::Log(log) = panel else { return None };
-        let columns = (log.first..=log.end() + u64::from(scene.shows_progress))
+        let columns = (log.first..=log.end() + u64::from(scene.shows_next_index))
             .map(|index| column_width(log, index) + GAP);
         Some(non_column_width(log, scene) + columns.sum::<f64>() - GAP)
     };

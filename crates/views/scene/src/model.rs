@@ -77,7 +77,7 @@ pub struct Scene {
     pub comparisons: Vec<LogComparison>,
     /// Whether the logs show nextIndex and matchIndex, with a legend.
     #[serde(skip)]
-    pub shows_progress: bool,
+    pub shows_next_index: bool,
     /// Whether the labels leave out what is implied, so that the nodes can be larger.
     #[serde(skip)]
     pub is_terse: bool,

@@ -84,7 +84,7 @@ fn log(panel: &LogPanel, scene: &Scene, logs: &LogsProps) -> Html {
     let class = classes!(
         "logs",
         panel.has_terms().then_some("has-terms"),
-        scene.shows_progress.then_some("shows-progress")
+        scene.shows_next_index.then_some("shows-next-index")
     );
     html! {
         <section {class} aria-label={logs.slot.label(&panel.title)} tabindex="0">
@@ -113,7 +113,7 @@ fn footer(scene: &Scene) -> Html {
             if let Some(comparison) = scene.comparisons.first() {
                 <b class={verdict_class(comparison)}>{ comparison.describe(scene) }</b>
             }
-            if scene.shows_progress {
+            if scene.shows_next_index {
                 <span class="log-legend">
                     <i class="next-mark" />{ "nextIndex" }<i class="match-mark" />{ "matchIndex" }
                 </span>

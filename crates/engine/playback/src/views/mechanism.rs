@@ -23,7 +23,7 @@ pub(super) fn mark(scene: &mut Scene, timeline: &Timeline) {
     mark_quorum(scene, &recent, timeline, hop_us);
     mark_wrong_results(scene, timeline);
     scene.cuts = cuts(scene, timeline);
-    scene.shows_progress = shows_progress(timeline);
+    scene.shows_next_index = shows_next_index(timeline);
     if timeline.history().headlines.is_some() {
         super::hide::implied_lines(scene);
     }
@@ -169,10 +169,10 @@ fn cuts(scene: &Scene, timeline: &Timeline) -> Vec<Cut> {
 }
 
 /// Whether the playground shows nextIndex, or any `focus` of the run asks for it.
-fn shows_progress(timeline: &Timeline) -> bool {
+fn shows_next_index(timeline: &Timeline) -> bool {
     let playground = timeline.playhead().world().config().system.playground();
     if timeline.history().headlines.is_some() {
-        return playground.is_some_and(|playground| playground.shows_progress);
+        return playground.is_some_and(|playground| playground.shows_next_index);
     }
     let saved = timeline.saved();
     let all = saved.script.iter().map(|action| &action.presentation).chain([&saved.presentation]);

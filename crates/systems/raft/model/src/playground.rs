@@ -36,7 +36,7 @@ pub(crate) const PLAYGROUND: Playground = Playground {
     key_facts: &["currentTerm", "votedFor", "commitIndex", "lastApplied"],
     leader_button: Some(Button::new("put {key} {value} to {node}", "Write", "")),
     buttons: &[SPLIT_VOTE],
-    shows_progress: true,
+    shows_next_index: true,
     membership: Some(Membership {
         add: "member-add",
         remove: "member-remove",

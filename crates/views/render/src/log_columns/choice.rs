@@ -67,7 +67,7 @@ impl<'a> Columns<'a> {
         let has_leader = scene.actors.iter().any(|actor| actor.is_leader);
         let is_given = !has_leader && super::has_only_terms(panel, panel.end());
         // nextIndex mostly points past the last entry.
-        let spare = if scene.shows_progress && !is_given { WIDTH_MIN + GAP } else { 0.0 };
+        let spare = if scene.shows_next_index && !is_given { WIDTH_MIN + GAP } else { 0.0 };
         let mut columns = Self::new(panel, first.or(is_given.then_some(1)), max_width - spare);
         if let Some(comparison) = scene.comparisons.first().filter(|_| first.is_none()) {
             let compared = comparison.own.1.min(comparison.other.1).max(1);
@@ -76,7 +76,7 @@ impl<'a> Columns<'a> {
                 columns = Self::new(panel, Some(compared), max_width - spare);
             }
         }
-        while scene.shows_progress
+        while scene.shows_next_index
             && let Some(last) = columns.shown.last().and_then(Column::index)
             && columns.width() + GAP + column_width(panel, last + 1) <= max_width
         {

@@ -271,7 +271,7 @@ fn replaced_entry_widens_no_column() {
 fn failed_check_is_marked_in_both_logs() {
     let verdict = scene::LogVerdict::Conflict(2, 3);
     let comparisons = vec![scene::LogComparison { own: (1, 2), other: (2, 2), verdict }];
-    let scene = Scene { comparisons, shows_progress: true, ..busy_scene(3, 0) };
+    let scene = Scene { comparisons, shows_next_index: true, ..busy_scene(3, 0) };
     let svg = super::logs::paint(&scene, &logs(3), scene::Point::default(), 900.0, &Theme::LIGHT);
     assert_eq!(svg.matches(&format!("stroke=\"{}\"", Theme::LIGHT.bad)).count(), 2);
     assert!(svg.contains("entry 2: term 2, not 3") && svg.contains(">nextIndex<"));

@@ -27,7 +27,7 @@ pub(super) fn on_cell(
     if let Some(old) = row.cell(index).and(row.discarded_cell(index)) {
         replaced(out, if old.text.is_empty() { &old.term_name } else { &old.text }, area, theme);
     }
-    if let Some(progress) = row.progress.filter(|_| scene.shows_progress) {
+    if let Some(progress) = row.progress.filter(|_| scene.shows_next_index) {
         let y = area.bottom() + 2.0;
         if progress.matched + 1 == index {
             match_mark(out, Point::new(area.x - GAP / 2.0, y), theme);
@@ -51,7 +51,7 @@ pub(super) fn footer(out: &mut String, scene: &Scene, baseline: Point, room: f64
         );
         used = width(&text, Face::Role) + 12.0;
     }
-    if scene.shows_progress && used + LEGEND_WIDTH <= room {
+    if scene.shows_next_index && used + LEGEND_WIDTH <= room {
         let start = baseline.offset(room - LEGEND_WIDTH, 0.0);
         let style = TextStyle::new(Face::Note, Anchor::Start, theme.soft);
         next_mark(out, start.offset(0.0, -4.0), theme);
