@@ -5,6 +5,7 @@
 //! only one feature is a method of that feature's state. This file brings the features up to date
 //! after each message.
 
+mod algorithm;
 mod bookmark;
 mod bug_example;
 mod caption;

@@ -58,7 +58,7 @@ pub(super) fn rules(workspace: &Workspace, callbacks: &Callbacks) -> Html {
     html! {
         <Rules
             {content}
-            withheld={workspace.withheld_rules()}
+            withheld={workspace.algorithm().withheld_rules()}
             offers_examples={!workspace.environment.is_embedded()}
             intent={callbacks.intent.clone()}
         />

@@ -46,7 +46,7 @@ pub(super) fn view(
     let runs = &workspace.session.runs;
     // The run behind a title card, or beside it, belongs to another slide.
     let is_card = workspace.deck.as_ref().is_some_and(|deck| deck.card().is_some());
-    let rules = controls::entries().filter(|_| workspace.shows_rules());
+    let rules = controls::entries().filter(|_| workspace.algorithm().shows_rules());
     let class = classes!(
         "picture",
         runs.comparison.is_some().then_some("is-pair"),

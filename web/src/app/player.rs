@@ -95,7 +95,7 @@ impl App {
                 diagnosis={stall.map(|text| diagnosis(&text, intent))}
                 hint={self.hint()}
                 rules_button={self.code_button()}
-                shows_rules={self.workspace.shows_rules()}
+                shows_rules={self.workspace.algorithm().shows_rules()}
                 intent={intent.clone()}
             >
                 { self.way_to_header() }
@@ -143,7 +143,7 @@ impl App {
                 id="do-algorithm"
                 class="button"
                 title={action.title()}
-                aria-pressed={self.workspace.shows_rules().to_string()}
+                aria-pressed={self.workspace.algorithm().shows_rules().to_string()}
                 onclick={on_action(ViewAction::Rules, &self.callbacks.intent)}
             >
                 { action.label }
@@ -153,13 +153,13 @@ impl App {
 
     /// Shows and hides the rules, or the code of a slide whose point is something else.
     fn code_button(&self) -> Html {
-        if self.workspace.offers_rules() && !self.workspace.environment.is_embedded() {
+        if self.workspace.algorithm().offers_rules() && !self.workspace.environment.is_embedded() {
             return self.rules_button();
         }
-        let is_shown = self.workspace.shown_code().is_some();
+        let is_shown = self.workspace.algorithm().shown_code().is_some();
         let onclick = self.callbacks.intent.reform(|_| Intent::Deck(DeckIntent::ToggleCode));
         html! {
-            if self.workspace.offers_code() {
+            if self.workspace.algorithm().offers_code() {
                 <button type="button" id="show-code" class="button" {onclick}>
                     { if is_shown { "Hide the code" } else { "Show the code" } }
                 </button>
@@ -291,7 +291,7 @@ impl App {
                 >
                     if !workspace.view.is_simple() { { self.caption_controls() } }
                 </Caption>
-                { banner::view(workspace.changed_lines()) }
+                { banner::view(workspace.algorithm().changed_lines()) }
             </>
         }
     }

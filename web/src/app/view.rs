@@ -81,7 +81,7 @@ impl App {
         let is_card = workspace.deck.as_ref().and_then(OpenDeck::card).is_some();
         let workbench = workspace.workbench.as_deref();
         let editor = workbench.filter(|_| workspace.has_editor());
-        let listing = workbench.filter(|_| workspace.shown_code().is_some());
+        let listing = workbench.filter(|_| workspace.algorithm().shown_code().is_some());
         let class =
             classes!("main", editor.map(|_| "has-workbench"), listing.map(|_| "has-listing"));
         // An `Option` would change the length of the list, and Yew would replace the picture.

@@ -126,7 +126,7 @@ impl Workspace {
             runs: unplayed(self.session.save(OpensAt::Start)),
             view: self.view.chosen_arrangement(),
             table: self.shown_table(),
-            shows_rules: self.shows_rules(),
+            shows_rules: self.algorithm().shows_rules(),
         }
     }
 

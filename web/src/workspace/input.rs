@@ -109,7 +109,7 @@ impl Workspace {
     }
 
     pub(crate) fn perform_view_action(&mut self, action: ViewAction, fx: &mut Effects) {
-        let offers_rules = self.offers_rules();
+        let offers_rules = self.algorithm().offers_rules();
         let Self { session, view, .. } = self;
         match action {
             ViewAction::Details => view.toggle_drawer(fx),

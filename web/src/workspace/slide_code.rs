@@ -1,16 +1,12 @@
-//! The code of a slide or the rules of a system: whether they are shown, and for code the way to the
-//! workbench and back.
+//! The way from the code of a slide to the workbench, and back.
 
 use catalog::{decks, slide_checks};
 use playback::{OpensAt, Seek};
 use publish::listing::Excerpt;
 use run_format::Program;
-use run_format::deck::ShownCode;
-use view_model::{CodeLine, SourceKind, SourceLine};
+use view_model::{SourceKind, SourceLine};
 
 use super::{HistoryEntry, Workspace};
-use crate::features::rules::has_rules;
-use crate::features::rules::view::Withheld;
 use crate::pane::run::Origin;
 use crate::ui::effect::{Effect, Effects};
 
@@ -25,69 +21,10 @@ pub(crate) struct Talk {
 }
 
 impl Workspace {
-    /// What the current slide shows of its program, if anything.
-    pub(crate) fn shown_code(&self) -> Option<&ShownCode> {
-        let deck = self.deck.as_ref().filter(|_| self.has_slide_program())?;
-        deck.own_code().or(deck.is_code_requested.then_some(&ShownCode::Running))
-    }
-
-    /// Whether the current slide has a program, which it shows only on request.
-    pub(crate) fn offers_code(&self) -> bool {
-        self.has_slide_program()
-            && !self.environment.is_embedded()
-            && self.deck.as_ref().is_some_and(|deck| deck.own_code().is_none())
-    }
-
-    /// Whether the run on screen has rules, which the user can open.
-    pub(crate) fn offers_rules(&self) -> bool {
-        has_rules(self.pane()) && !self.is_card() && !self.is_home
-    }
-
-    pub(crate) fn shows_rules(&self) -> bool {
-        self.view.rules.is_open && self.offers_rules()
-    }
-
-    /// The lines that the injected bug changes, where they stand above the picture. A lesson, a
-    /// playground and a comparison need the room, and name the bug in their own way.
-    pub(crate) fn changed_lines(&self) -> &[CodeLine] {
-        let pane = self.pane();
-        let has_room = self.deck.is_none()
-            && self.playground().is_none()
-            && self.session.runs.comparison.is_none();
-        if has_room && pane.data.frame.bug.is_some() && !pane.data.frame.is_bug_hidden {
-            pane.run.changed_lines()
-        } else {
-            &[]
-        }
-    }
-
-    /// Why the rules would give something away, if they would.
-    pub(crate) fn withheld_rules(&self) -> Option<Withheld> {
-        if self.quiz().is_asking() {
-            Some(Withheld::Question)
-        } else if self.pane().run.simulation.script().hides_bug() {
-            Some(Withheld::Bug)
-        } else {
-            None
-        }
-    }
-
-    /// The run behind a title card belongs to another slide.
-    fn has_slide_program(&self) -> bool {
-        self.deck.as_ref().is_some_and(|deck| deck.card().is_none())
-            && self.pane().run.program().is_some()
-    }
-
     pub(super) const fn toggle_code(&mut self) {
         if let Some(deck) = &mut self.deck {
             deck.is_code_requested ^= true;
         }
-    }
-
-    /// The lines of code on the current slide.
-    pub(crate) fn excerpt(&self) -> Option<Excerpt> {
-        let running = &self.pane().data.panel_frame.running_lines;
-        Excerpt::new(self.pane().run.program()?, self.shown_code()?, running)
     }
 
     /// Leaves the deck for the workbench, with the run of the slide at the same time.
@@ -102,12 +39,13 @@ impl Workspace {
         if program.step.is_empty() {
             program.step = slide_checks::key(&deck.deck, deck.index);
         }
-        let line = self.excerpt().map(|Excerpt { file, lines, marked, .. }| SourceLine {
-            file,
-            line: marked.map_or(lines[0].number, |(number, _)| number),
-            kind: SourceKind::Sent,
-            label: "is on the slide".to_owned(),
-        });
+        let line =
+            self.algorithm().excerpt().map(|Excerpt { file, lines, marked, .. }| SourceLine {
+                file,
+                line: marked.map_or(lines[0].number, |(number, _)| number),
+                kind: SourceKind::Sent,
+                label: "is on the slide".to_owned(),
+            });
         let talk = Talk { entry: self.history_entry(), program: program.clone(), at_us, line };
         let arrangement = self.arrangement();
         self.session.end_comparison(fx);
@@ -170,14 +108,14 @@ mod tests {
     #[test]
     fn slide_without_code_shows_it_on_request() {
         let (mut page, fx) = (open_deck(), &mut Effects::default());
-        assert!(page.shown_code().is_some() && !page.offers_code());
+        assert!(page.algorithm().shown_code().is_some() && !page.algorithm().offers_code());
         page.go_to_slide(1, fx);
-        assert!(page.shown_code().is_none() && page.offers_code());
+        assert!(page.algorithm().shown_code().is_none() && page.algorithm().offers_code());
         page.toggle_code();
-        assert_eq!(page.excerpt().unwrap().function.as_deref(), Some("onStart"));
+        assert_eq!(page.algorithm().excerpt().unwrap().function.as_deref(), Some("onStart"));
         page.go_to_slide(0, fx);
         page.go_to_slide(1, fx);
-        assert!(page.shown_code().is_none());
+        assert!(page.algorithm().shown_code().is_none());
     }
 
     #[test]

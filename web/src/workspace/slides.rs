@@ -211,7 +211,7 @@ impl Workspace {
         };
         let view = self.view.custom_arrangement(self.pane());
         let rule = self.view.rules.pinned.clone().map_or(ShownCode::Running, ShownCode::Function);
-        let code = self.shows_rules().then_some(rule);
+        let code = self.algorithm().shows_rules().then_some(rule);
         let mut slide = Slide { view, table: self.shown_table(), code, ..content.into() };
         let is_built_in = match &self.deck {
             Some(deck) => deck.is_built_in(),

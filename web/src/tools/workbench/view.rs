@@ -38,7 +38,7 @@ use crate::workspace::{ExerciseSummary, Headline, WorkbenchView, Workspace};
 
 impl<S: Store> WorkbenchView for State<S> {
     fn view(&self, workspace: &Workspace, intent: &Callback<Intent>) -> Html {
-        match workspace.shown_code() {
+        match workspace.algorithm().shown_code() {
             Some(shown) => listing::view(shown, workspace, intent),
             None => workbench(self, workspace, intent),
         }

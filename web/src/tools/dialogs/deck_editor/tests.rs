@@ -112,7 +112,7 @@ fn slide_shows_the_rules_that_are_open_while_it_is_edited() {
     assert_eq!(toggle(&mut tab), Some(ShownCode::Running));
     tab.page.view.rules.is_open = false;
     tab.draft.open_run(1, 0, &mut tab.page, &mut tab.fx);
-    assert!(tab.page.shows_rules());
+    assert!(tab.page.algorithm().shows_rules());
     assert_eq!(toggle(&mut tab), None);
 }
 

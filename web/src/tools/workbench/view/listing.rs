@@ -9,7 +9,7 @@ use crate::ui::intent::{DeckIntent, Intent};
 use crate::workspace::Workspace;
 
 pub(super) fn view(shown: &ShownCode, workspace: &Workspace, intent: &Callback<Intent>) -> Html {
-    let (function, lines, marked) = match workspace.excerpt() {
+    let (function, lines, marked) = match workspace.algorithm().excerpt() {
         Some(Excerpt { function, lines, marked, .. }) => (function, lines, marked),
         None => Default::default(),
     };

@@ -94,7 +94,7 @@ fn link_keeps_the_rules_open() {
         let mut linked = User::open(&address(&user.0));
         assert_eq!(linked.rule().title, user.rule().title, "{}", listing.name);
         linked.toggle_rules();
-        assert!(!User::open(&address(&linked.0)).0.shows_rules());
+        assert!(!User::open(&address(&linked.0)).0.algorithm().shows_rules());
     }
 }
 
@@ -104,14 +104,17 @@ fn slide_opens_with_its_rule_but_not_at_a_question() {
         [[slide]]\nscenario = 'double-vote'\n";
     let mut user = User::open("");
     user.act(|page, fx| page.follow_link(&Link::parse(DECK), fx).unwrap());
-    assert_eq!((user.rule().title, user.0.withheld_rules()), ("Voting", None));
+    assert_eq!((user.rule().title, user.0.algorithm().withheld_rules()), ("Voting", None));
     while !user.0.quiz().is_asking() {
         user.act(|page, fx| page.perform_playback(PlaybackAction::NextPausePoint, fx));
         user.frame();
     }
-    assert_eq!((user.rule().title, user.0.withheld_rules()), ("Voting", Some(Withheld::Question)));
+    assert_eq!(
+        (user.rule().title, user.0.algorithm().withheld_rules()),
+        ("Voting", Some(Withheld::Question))
+    );
     user.act(|page, fx| page.go_to_slide(1, fx));
-    assert!(user.0.offers_rules() && !user.0.shows_rules());
+    assert!(user.0.algorithm().offers_rules() && !user.0.algorithm().shows_rules());
 }
 
 #[test]
@@ -128,9 +131,9 @@ fn reworded_copy_of_a_scenario_keeps_its_words() {
 #[test]
 fn example_shows_its_changed_lines() {
     let user = User::open("#scenario=double-vote");
-    let [line] = user.0.changed_lines() else { panic!("the bug changes one line") };
+    let [line] = user.0.algorithm().changed_lines() else { panic!("the bug changes one line") };
     assert!(line.changed_by.contains(&"vote-not-durable"));
-    assert_eq!(User::open("#scenario=first-election").0.changed_lines(), []);
+    assert_eq!(User::open("#scenario=first-election").0.algorithm().changed_lines(), []);
 }
 
 #[test]
