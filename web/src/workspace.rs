@@ -27,6 +27,7 @@ mod playground;
 mod previous_runs;
 mod rename;
 mod restart;
+mod restarts;
 mod short_link;
 mod slide_code;
 mod slides;
@@ -44,6 +45,7 @@ use self::links::PageLinks;
 pub(crate) use self::paging::{Next, Previous};
 use self::previous_runs::PreviousRuns;
 pub(crate) use self::restart::Restart;
+use self::restarts::Restarts;
 pub(crate) use self::short_link::{Opens, ShortLink};
 use self::slide_code::Talk;
 pub(crate) use self::start::{Destination, Launch};
@@ -105,8 +107,7 @@ pub(crate) struct Workspace {
     pub(crate) answers: Answers,
     /// The same as of the last moment on the script, to which the user can return.
     answers_on_script: Answers,
-    /// The restarts that Undo takes back, oldest first.
-    restarts: Vec<off_script::Restarted>,
+    restarts: Restarts,
     pub(crate) playgrounds: Playgrounds,
     pub(crate) view: ViewState,
     /// Whether the home page surrounds the run, in place of the player.

@@ -85,7 +85,9 @@ impl SlideRuns {
 }
 
 /// Playing a run adds digests, and is no edit.
-fn unplayed((first, second): (SavedRun, Option<SavedRun>)) -> (SavedRun, Option<SavedRun>) {
+pub(super) fn unplayed(
+    (first, second): (SavedRun, Option<SavedRun>),
+) -> (SavedRun, Option<SavedRun>) {
     let without_digests = |run| SavedRun { digests: Vec::new(), ..run };
     (without_digests(first), second.map(without_digests))
 }

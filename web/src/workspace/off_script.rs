@@ -12,25 +12,6 @@ use crate::pane::run::{Origin, Run};
 use crate::session::Session;
 use crate::ui::effect::{Derived, Effects};
 
-const RESTARTS_MAX: usize = 20;
-
-type SavedRuns = (SavedRun, Option<SavedRun>);
-
-/// A restart that can be undone while the runs are still as it has left them.
-pub(super) struct Restarted {
-    before: SavedRuns,
-    after: SavedRuns,
-    /// Whether **Show me** has made it. Its actions are then undone with it.
-    is_show: bool,
-}
-
-impl Restarted {
-    pub(super) fn runs_mut(&mut self) -> impl Iterator<Item = &mut SavedRun> {
-        let pairs = [&mut self.before, &mut self.after].into_iter();
-        pairs.flat_map(|(first, second)| std::iter::once(first).chain(second))
-    }
-}
-
 impl Workspace {
     /// Whether the user has changed a run that follows a script.
     pub(crate) fn is_off_script(&self) -> bool {
@@ -112,28 +93,7 @@ impl Workspace {
     pub(super) fn undoably(&mut self, restart: impl FnOnce(&mut Self)) {
         let before = self.session.save(OpensAt::Playhead);
         restart(self);
-        if self.restarts.len() == RESTARTS_MAX {
-            self.restarts.remove(0);
-        }
-        self.restarts.push(Restarted { before, after: self.slide_runs().runs, is_show: false });
-    }
-
-    /// Makes one step of Undo of the last restart and all that **Show me** has done since.
-    pub(super) fn join_show_to_restart(&mut self) {
-        let after = self.slide_runs().runs;
-        if let Some(restart) = self.restarts.last_mut() {
-            (restart.after, restart.is_show) = (after, true);
-        }
-    }
-
-    /// Whether the run is as **Show me** has left it.
-    pub(super) fn has_just_shown(&self) -> bool {
-        self.has_just_restarted() && self.restarts.last().is_some_and(|restart| restart.is_show)
-    }
-
-    /// Whether the last change is a restart that can be undone.
-    pub(crate) fn has_just_restarted(&self) -> bool {
-        self.restarts.last().is_some_and(|restart| restart.after == self.slide_runs().runs)
+        self.restarts.record(before, &self.session);
     }
 
     /// Undoes the user's last fault or command, or else a restart.
@@ -142,9 +102,7 @@ impl Workspace {
         if let Some(own) = own.or_else(|| self.changed_shared_slide()) {
             return self.undo_in_slide(&own, fx);
         }
-        if self.has_just_restarted()
-            && let Some(Restarted { before: (first, second), .. }) = self.restarts.pop()
-        {
+        if let Some((first, second)) = self.restarts.take_back(&self.session) {
             self.session.end_comparison(fx);
             if self.reopen(first, fx) {
                 self.compare_with(second, fx);
@@ -157,7 +115,7 @@ impl Workspace {
 
     /// The faults of the slide's own runs are its author's, and cannot be undone in a talk.
     fn undo_in_slide(&mut self, own: &Runs, fx: &mut Effects) {
-        if self.has_just_restarted() {
+        if self.restarts.is_last_change(&self.session) {
             return self.return_to_script(fx);
         }
         if !self.is_off_script() || !self.has_fault_beyond(own) {

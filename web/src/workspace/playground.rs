@@ -111,7 +111,7 @@ impl Workspace {
         let turn = self.playgrounds.tick(elapsed_ms, &mut self.session, fx);
         let show = self.playgrounds.show.as_ref();
         if turn == Turn::Acts && show.is_some_and(|show| !show.is_taken_over(self.pane())) {
-            self.join_show_to_restart();
+            self.restarts.join_show(&self.session);
         }
         turn
     }
@@ -128,14 +128,14 @@ impl Workspace {
         let saved = playground::start_for(self.pane().run.system.name, experiment);
         let Some(saved) = fx.report(saved) else { return };
         // Undo leads to the user's own run, and not to that of an earlier show.
-        if self.has_just_shown() {
+        if self.restarts.has_just_shown(&self.session) {
             self.reopen(saved, fx);
         } else {
             self.undoably(|page| _ = page.reopen(saved, fx));
         }
         show::arrive(experiment.begins_us(ready_us), &mut self.session, fx);
         show::point(None, &mut self.session.runs.active, fx);
-        self.join_show_to_restart();
+        self.restarts.join_show(&self.session);
         self.playgrounds.show = Some(Show::new(experiment, self.pane(), ready_us));
     }
 

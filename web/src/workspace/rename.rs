@@ -4,7 +4,6 @@ use playback::OpensAt;
 use run_format::{DisplayNames, SavedRun};
 
 use super::Workspace;
-use super::off_script::Restarted;
 use crate::ui::effect::{Derived, Effects};
 
 impl Workspace {
@@ -34,7 +33,7 @@ impl Workspace {
             other.set_names(saved.names).expect("the names that it cannot use were dropped");
             comparison.displaced.iter_mut().for_each(follow);
         }
-        self.restarts.iter_mut().flat_map(Restarted::runs_mut).for_each(follow);
+        self.restarts.runs_mut().for_each(follow);
 
         self.session.refresh(fx);
         fx.invalidate(Derived::AltText);

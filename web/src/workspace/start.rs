@@ -7,6 +7,7 @@ use yew::Properties;
 
 use super::links::PageLinks;
 use super::previous_runs::PreviousRuns;
+use super::restarts::Restarts;
 use super::{Environment, HistoryEntry, ParsedEntry, Workspace};
 use crate::features::caption::announcer::Announcer;
 use crate::features::playground::Playgrounds;
@@ -141,7 +142,7 @@ impl Workspace {
             talk: None,
             answers: Answers::default(),
             answers_on_script: Answers::default(),
-            restarts: Vec::new(),
+            restarts: Restarts::default(),
             playgrounds: Playgrounds::default(),
             view,
             is_home: launch.is_plain() && !environment.is_embedded(),
