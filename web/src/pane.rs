@@ -16,7 +16,7 @@ pub(crate) mod tree;
 
 use render::svg::Theme;
 use scene::{ActorId, Group, Prominence, Spotlight, Window};
-use view_model::{Frame, Narration, Position, Selection};
+use view_model::{Bug, Frame, Narration, Position, Selection};
 
 pub(crate) use self::added_client::CLIENTS;
 use self::data::{MainPicture, PaneData, Size};
@@ -274,5 +274,10 @@ impl Pane {
         }
         let current = ids.iter().position(|id| Some(*id) == self.tree_node);
         ids.iter().cycle().nth(current.map_or(0, |index| index + 1)).copied()
+    }
+
+    /// The bug that the run has, or that was removed from it to show the rule.
+    pub(crate) fn bug_at_issue(&self) -> Option<&'static Bug> {
+        self.data.frame.bug.or_else(|| catalog::removed_bug(self.run.system, &self.run.saved))
     }
 }

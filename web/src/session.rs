@@ -7,6 +7,7 @@
 mod candidates;
 mod compare;
 pub(crate) mod comparison;
+mod first_caption;
 mod input;
 mod intervene;
 pub(crate) mod intervention;
@@ -16,6 +17,7 @@ mod planning;
 mod play;
 pub(crate) mod player;
 mod rerun;
+mod saved;
 mod scenario;
 pub(crate) mod stops;
 #[cfg(test)]

@@ -14,7 +14,6 @@ pub(crate) mod consent;
 mod drag;
 mod edited_slide;
 mod embedding;
-mod first_caption;
 mod history_entry;
 pub(crate) mod home;
 mod input;

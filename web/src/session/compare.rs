@@ -77,6 +77,13 @@ impl Session {
         }
     }
 
+    /// Compares with this run, if there is one. An error is shown as a notice.
+    pub(crate) fn compare_with_any(&mut self, other: Option<SavedRun>, fx: &mut Effects) {
+        if let Some(Err(error)) = other.map(|other| self.compare_with(other, fx)) {
+            fx.notify(error);
+        }
+    }
+
     /// Keeps only the active run.
     pub(crate) fn end_comparison(&mut self, fx: &mut Effects) {
         if self.runs.comparison.take().is_some() {

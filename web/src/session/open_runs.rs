@@ -3,6 +3,7 @@
 use playback::{OpensAt, Simulation};
 use publish::run_label;
 use run_format::SavedRun;
+use run_format::deck::Table;
 use system_api::Scenario;
 use view_model::MetricTable;
 
@@ -226,5 +227,13 @@ impl OpenRuns {
 
     pub(super) fn take_displaced(&mut self) -> Option<SavedRun> {
         self.comparison.as_mut()?.displaced.take()
+    }
+
+    /// The key table on screen, in a system that has two.
+    pub(crate) fn shown_table(&self) -> Option<Table> {
+        self.main_view(&self.active).map(|view| match view {
+            MainView::Tree => Table::Tree,
+            MainView::Logs => Table::Logs,
+        })
     }
 }

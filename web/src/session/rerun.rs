@@ -98,6 +98,18 @@ impl Session {
         self.refresh(fx);
         fx.invalidate(Derived::AltText);
     }
+
+    /// Opens a held run again, if its code may run by now.
+    pub(crate) fn release_code(&mut self, fx: &mut Effects) {
+        let run = &self.runs.active.run;
+        if run.simulation.is_held()
+            && run.code_error().is_none()
+            && let Ok(run) = Run::open(run.save(OpensAt::Playhead), run.origin)
+            && !run.simulation.is_held()
+        {
+            self.replace_active(run, fx);
+        }
+    }
 }
 
 /// Plays to this time, through any violation but a failure of the code.

@@ -35,12 +35,6 @@ impl Example {
 }
 
 impl Workspace {
-    /// The bug that the run has, or that was removed from it to show the rule.
-    fn bug_at_issue(&self) -> Option<&'static Bug> {
-        let pane = self.pane();
-        pane.data.frame.bug.or_else(|| catalog::removed_bug(pane.run.system, &pane.run.saved))
-    }
-
     /// Plays the faults of the open example on the correct protocol, up to where the rule acts.
     pub(super) fn play_with_rule(&mut self, fx: &mut Effects) {
         let run = catalog::with_rule(&self.pane().run.without_interventions());
@@ -53,7 +47,8 @@ impl Workspace {
 
     pub(super) fn open_bug_example(&mut self, fx: &mut Effects) {
         let system = self.pane().run.system;
-        if let Some(example) = self.bug_at_issue().and_then(|bug| catalog::bug_example(system, bug))
+        if let Some(example) =
+            self.pane().bug_at_issue().and_then(|bug| catalog::bug_example(system, bug))
         {
             self.start_scenario(Runs::of_scenario(example), fx);
             self.view.rules.is_open = false;
@@ -61,7 +56,7 @@ impl Workspace {
     }
 
     pub(super) fn try_bug_at_issue(&mut self, fx: &mut Effects) {
-        if let Some(bug) = self.bug_at_issue() {
+        if let Some(bug) = self.pane().bug_at_issue() {
             self.try_bug(bug, fx);
         }
     }

@@ -35,22 +35,7 @@ impl Workspace {
         let Some(run) = fx.report(Run::open(first, self.pane().run.origin)) else { return };
         self.session.end_comparison(fx);
         self.session.replace_active(run, fx);
-        if let Some(second) = second {
-            let result = self.session.compare_with(second, fx);
-            fx.report(result);
-        }
-    }
-
-    /// Opens a held run again, if its code may run by now.
-    pub(crate) fn release_code(&mut self, fx: &mut Effects) {
-        let run = &self.pane().run;
-        if run.simulation.is_held()
-            && run.code_error().is_none()
-            && let Ok(run) = Run::open(run.save(OpensAt::Playhead), run.origin)
-            && !run.simulation.is_held()
-        {
-            self.session.replace_active(run, fx);
-        }
+        self.session.compare_with_any(second, fx);
     }
 }
 

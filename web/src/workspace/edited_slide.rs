@@ -127,7 +127,7 @@ impl Workspace {
         SlideRuns {
             runs: unplayed(self.session.save(OpensAt::Start)),
             view: self.view.chosen_arrangement(),
-            table: self.shown_table(),
+            table: self.session.runs.shown_table(),
             shows_rules: self.algorithm().shows_rules(),
         }
     }

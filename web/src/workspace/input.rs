@@ -43,7 +43,7 @@ impl Workspace {
             RunAction::StartAgain if self.deck.is_some() => self.go_to_slide(0, fx),
             RunAction::StartAgain => {
                 self.restart(&Restart::Same, fx);
-                self.seek_first_caption(fx);
+                self.session.seek_first_caption(fx);
             }
             RunAction::NewSeed => self.restart_with_new_seed(fx),
             RunAction::PreviousRun => self.reopen_previous(fx),

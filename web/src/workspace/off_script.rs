@@ -105,7 +105,7 @@ impl Workspace {
         if let Some((first, second)) = self.restarts.take_back(&self.session) {
             self.session.end_comparison(fx);
             if self.reopen(first, fx) {
-                self.compare_with(second, fx);
+                self.session.compare_with_any(second, fx);
             }
             return;
         }
@@ -118,11 +118,11 @@ impl Workspace {
         if self.restarts.is_last_change(&self.session) {
             return self.return_to_script(fx);
         }
-        if !self.is_off_script() || !self.has_fault_beyond(own) {
+        if !self.is_off_script() || !self.session.has_fault_beyond(own) {
             return fx.notify("Nothing to undo");
         }
         self.session.change(RunEdit::Undo, fx);
-        if self.has_fault_beyond(own) {
+        if self.session.has_fault_beyond(own) {
             return;
         }
         let (first, second) = self.session.save(OpensAt::Start);
@@ -141,15 +141,5 @@ impl Workspace {
             // Another change is left, such as a new seed.
             None => {}
         }
-    }
-
-    /// Whether an open run has an intervention that the slide's own runs lack.
-    fn has_fault_beyond(&self, own: &Runs) -> bool {
-        let (first, second) = self.session.save(OpensAt::Start);
-        let is_own = |run: &SavedRun| {
-            let mut own_runs = std::iter::once(&own.first).chain(&own.second);
-            own_runs.any(|own| own.interventions.starts_with(&run.interventions))
-        };
-        !is_own(&first) || second.is_some_and(|second| !is_own(&second))
     }
 }

@@ -101,7 +101,7 @@ impl Workspace {
             Restart::Same | Restart::NextSeed => {
                 let other = self.session.runs.other().and_then(|it| restart.of(it).ok());
                 if self.reopen(saved, fx) {
-                    self.compare_with(other, fx);
+                    self.session.compare_with_any(other, fx);
                 }
             }
             Restart::ToggleClock => _ = self.reopen(saved, fx),
@@ -142,12 +142,6 @@ impl Workspace {
         catalog::keep_true_captions(&written, changed)
     }
 
-    pub(super) fn compare_with(&mut self, other: Option<SavedRun>, fx: &mut Effects) {
-        if let Some(Err(error)) = other.map(|other| self.session.compare_with(other, fx)) {
-            fx.notify(error);
-        }
-    }
-
     /// Opens the default run of another system. An edited slide gets it only if that costs no work.
     pub(crate) fn open_system(&mut self, name: &str, fx: &mut Effects) {
         if name == self.pane().run.system.name && self.deck.is_none() {
@@ -162,7 +156,7 @@ impl Workspace {
         }
         let Some(system) = fx.report(catalog::require_system(name)) else { return };
         let run = (system.default_run)();
-        let Some(index) = self.edited_index().filter(|_| !self.is_plain_run()) else {
+        let Some(index) = self.edited_index().filter(|_| !self.session.is_plain_run()) else {
             let result = self.open_in_place(run, fx);
             fx.report(result);
             return;
@@ -176,21 +170,10 @@ impl Workspace {
         }
     }
 
-    /// Whether the only run is its system's default, apart from its settings.
-    fn is_plain_run(&self) -> bool {
-        let (run, second) = self.session.save(playback::OpensAt::Start);
-        let default = (self.pane().run.system.default_run)();
-        second.is_none()
-            && run.interventions.is_empty()
-            && run.program.is_none()
-            && run.script == default.script
-            && run.title == default.title
-    }
-
     /// Opens a built-in scenario or comparison at its first caption.
     pub(crate) fn start_scenario(&mut self, runs: Runs, fx: &mut Effects) {
         self.open_scenario(runs, fx);
-        self.seek_first_caption(fx);
+        self.session.seek_first_caption(fx);
     }
 
     /// Opens a scenario or a comparison, with the drawer switched to its script.
@@ -204,7 +187,7 @@ impl Workspace {
         if !self.environment.is_embedded() {
             fx.push(Effect::FocusAfterRender("do-continue"));
         }
-        self.compare_with(second, fx);
+        self.session.compare_with_any(second, fx);
     }
 
     /// Opens a link or file, and closes the dialog on success.
@@ -219,7 +202,7 @@ impl Workspace {
     pub(crate) fn follow_link(&mut self, link: &Link, fx: &mut Effects) -> Result<(), String> {
         self.open_link(link, fx)?;
         if matches!(&link.content, LinkContent::Scenario(it) if !it.has_changes()) {
-            self.seek_first_caption(fx);
+            self.session.seek_first_caption(fx);
         }
         Ok(())
     }

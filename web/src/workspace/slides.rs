@@ -2,9 +2,7 @@
 
 use catalog::decks::{self, Moment, Runs, Target};
 use catalog::links::{Changes, LinkOptions, LinkedDeck};
-use playback::OpensAt;
-use run_format::SavedRun;
-use run_format::deck::{Content, Deck, NamedScenario, ShownCode, Slide, Table};
+use run_format::deck::{Content, Deck, NamedScenario, ShownCode, Slide};
 
 use super::Workspace;
 use super::edited_slide::TalkPart;
@@ -13,7 +11,6 @@ use crate::pane::run::{Origin, Run};
 use crate::ports::address::Host;
 use crate::ports::engine;
 use crate::ui::effect::{Derived, Effect, Effects};
-use crate::ui::intent::MainView;
 
 impl Workspace {
     /// Opens a deck at a position, or else as a reader enters its first slide.
@@ -178,28 +175,9 @@ impl Workspace {
         }
     }
 
-    /// The open runs as a slide has them.
-    pub(crate) fn runs_for_slide(&self) -> (SavedRun, Option<SavedRun>) {
-        let mut runs = self.session.save(OpensAt::Start);
-        // The lesson describes a script that this run has left.
-        if runs.0.suspension.is_some() && decks::is_built_in_description(&runs.0.about) {
-            runs.0.about.clear();
-            runs.0.questions.clear();
-        }
-        runs
-    }
-
-    /// The key table on screen, in a system that has two.
-    pub(super) fn shown_table(&self) -> Option<Table> {
-        self.session.runs.main_view(self.pane()).map(|view| match view {
-            MainView::Tree => Table::Tree,
-            MainView::Logs => Table::Logs,
-        })
-    }
-
     /// The open runs as a slide. An unchanged built-in scenario is referred to by name.
     pub(crate) fn current_slide(&self) -> Slide {
-        let runs = self.runs_for_slide();
+        let runs = self.session.runs_for_slide();
         let is_changed =
             std::iter::once(&runs.0).chain(&runs.1).any(|it| !it.interventions.is_empty());
         let content = match self.session.runs.scenario_name().filter(|_| !is_changed) {
@@ -212,7 +190,8 @@ impl Workspace {
         let view = self.view.custom_arrangement(self.pane());
         let rule = self.view.rules.pinned.clone().map_or(ShownCode::Running, ShownCode::Function);
         let code = self.algorithm().shows_rules().then_some(rule);
-        let mut slide = Slide { view, table: self.shown_table(), code, ..content.into() };
+        let mut slide =
+            Slide { view, table: self.session.runs.shown_table(), code, ..content.into() };
         let is_built_in = match &self.deck {
             Some(deck) => deck.is_built_in(),
             // The script of an edited slide has its marks already.

@@ -190,7 +190,7 @@ impl<S: Store> DeckDraft<S> {
         let mut slide = Slide { view: shown.view, table: shown.table, ..old.clone() };
         // A built-in scenario stays a name for as long as only its view changes.
         if shown.runs != before.runs {
-            slide.content = Content::Run(Box::new(workspace.runs_for_slide()));
+            slide.content = Content::Run(Box::new(workspace.session.runs_for_slide()));
             if fx.report(record(&mut slide, Some(&before.runs))).is_none() {
                 return false;
             }

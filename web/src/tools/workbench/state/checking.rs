@@ -40,7 +40,7 @@ impl<S: Store> State<S> {
         engine::allow(&self.program);
         // The code may have come in a link with another problem than its step's.
         engine::allow(&Program { files: self.program.files.clone(), ..step.program("") });
-        workspace.release_code(fx);
+        workspace.session.release_code(fx);
         self.checks.insert(self.program.step.clone(), Checks::start(&step, &self.program, fx));
         self.select_panel(Panel::Checks);
         Ok(())

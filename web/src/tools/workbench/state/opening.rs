@@ -91,7 +91,7 @@ impl<S: Store> State<S> {
 
     pub(super) fn start(&self, workspace: &mut Workspace, fx: &mut Effects) {
         self.allow_if_built_in();
-        workspace.release_code(fx);
+        workspace.session.release_code(fx);
         let is_at_start =
             workspace.session.at_us() == 0 && workspace.pane().run.saved.position.is_none();
         if self.waits_for_edit && is_at_start && !workspace.pane().run.simulation.is_held() {

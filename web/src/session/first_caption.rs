@@ -4,19 +4,18 @@
 
 use catalog::decks::seek_first_caption;
 
-use super::Workspace;
+use super::Session;
 use crate::ui::effect::Effects;
 
-impl Workspace {
+impl Session {
     /// Goes to the first caption or question of a scenario that was just opened, and waits there
     /// unless the reader has turned pause points off.
-    pub(super) fn seek_first_caption(&mut self, fx: &mut Effects) {
-        let session = &mut self.session;
-        let run = &mut session.runs.active.run;
+    pub(crate) fn seek_first_caption(&mut self, fx: &mut Effects) {
+        let run = &mut self.runs.active.run;
         seek_first_caption(&mut run.simulation, &run.saved);
-        session.player.reset(session.at_us());
-        session.refresh(fx);
-        if session.player.stops_at_pause_points { session.pause(fx) } else { session.play() }
+        self.player.reset(self.at_us());
+        self.refresh(fx);
+        if self.player.stops_at_pause_points { self.pause(fx) } else { self.play() }
     }
 }
 
