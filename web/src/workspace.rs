@@ -205,13 +205,6 @@ impl Workspace {
         }
     }
 
-    /// Whether something lies over the run that Escape would close.
-    pub(crate) fn has_overlay(&self) -> bool {
-        self.pane().has_selection()
-            || self.view.explanation.content.is_some()
-            || self.view.shows_drawer()
-    }
-
     /// Recomputes the stale data that the components show.
     pub(crate) fn refresh(&mut self, fx: &mut Effects) {
         self.session.show_abandoned_seek(fx);

@@ -88,7 +88,7 @@ impl App {
             }
             Intent::Comparison(intent) => workspace.handle_comparison(&intent, fx),
             Intent::View(intent) => workspace.handle_view(intent, fx),
-            Intent::Why(intent) => workspace.handle_why(intent, fx),
+            Intent::Why(intent) => workspace.view.handle_why(intent, &mut workspace.session, fx),
             Intent::Diagram(intent) => self.handle_diagram(intent, fx),
             Intent::Run(intent) => workspace.handle_run(intent, fx),
             Intent::Playground(intent) => workspace.handle_playground(intent, fx),

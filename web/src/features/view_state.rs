@@ -1,6 +1,7 @@
 //! Which parts of the page are on screen: the simple player or all controls, the lecture view, the
 //! drawer, the cluster or the sequence diagram, and the explanation.
 
+mod link;
 mod selection;
 
 use catalog::user_node::Workload;
@@ -16,7 +17,7 @@ use crate::pane::Pane;
 use crate::pane::run::Run;
 use crate::session::Session;
 use crate::ui::effect::{Derived, Effect, Effects};
-use crate::ui::intent::Tab;
+use crate::ui::intent::{Tab, WhyIntent};
 
 /// How much of the player is shown. An entry of the tab's history stores these names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -232,6 +233,27 @@ impl ViewState {
         let has_logs = Workload::from_name(pane.data.workload()) == Some(Workload::LinKv);
         let has_room = !has_logs && !(self.is_narrow)();
         self.pin_arrangement(has_room.then_some(Arrangement::Both));
+    }
+
+    pub(crate) fn handle_why(
+        &mut self,
+        intent: WhyIntent,
+        session: &mut Session,
+        fx: &mut Effects,
+    ) {
+        match intent {
+            WhyIntent::Explain(step) => self.explanation.explain(step, session, fx),
+            WhyIntent::ExplainInterval(topic, interval) => {
+                self.explanation.explain_interval(topic, interval, session, fx);
+            }
+            WhyIntent::ExplainSubject(index) => self.explanation.choose(index, session, fx),
+            WhyIntent::ReplayWithout(index) => self.replay_without(index, session, fx),
+        }
+    }
+
+    /// Whether something lies over the run that Escape would close.
+    pub(crate) fn has_overlay(&self, pane: &Pane) -> bool {
+        pane.has_selection() || self.explanation.content.is_some() || self.shows_drawer()
     }
 }
 

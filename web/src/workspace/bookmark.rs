@@ -10,7 +10,6 @@ use super::links::PageLinks;
 use crate::base::ByAddress;
 use crate::pane::run::Run;
 use crate::ports::address::AddressState;
-use crate::ui::intent::MainView;
 
 /// Replaces the link of a run that is too long for one. The tab's storage then holds its file.
 pub(crate) const RUN_IN_STORAGE: &str = "run=file";
@@ -39,7 +38,11 @@ impl Workspace {
             long_deck: deck.link.is_none().then(|| deck.deck.clone()),
             is_changed: self.is_off_script(),
         });
-        Bookmark { runs: self.session.save(opens_at), options: self.link_options(), slide }
+        Bookmark {
+            runs: self.session.save(opens_at),
+            options: self.view.link_options(&self.session),
+            slide,
+        }
     }
 
     /// A value that is cheap to compute, and changes whenever the address should.
@@ -49,27 +52,7 @@ impl Workspace {
             let value = deck.slider.as_ref().map_or(0, |slider| slider.index);
             [deck.index, self.stops().pause_points_passed(), value]
         });
-        (position.version, position.at_us, slide, self.link_options().parts())
-    }
-
-    /// The view options that a link needs to reproduce the page.
-    fn link_options(&self) -> LinkOptions {
-        let (session, pane) = (&self.session, self.pane());
-        let is_default = |main_view: &MainView| {
-            *main_view == MainView::Tree && session.runs.default_main_view() == MainView::Tree
-        };
-        LinkOptions {
-            main_view: session
-                .runs
-                .main_view(pane)
-                .filter(|main_view| !is_default(main_view))
-                .map(Into::into),
-            arrangement: self.view.custom_arrangement(pane),
-            pauses: session.player.stops_at_pause_points && self.stops().exist(),
-            lecture: self.view.is_lecture,
-            playground: session.is_free(),
-            rules: self.view.rules.is_open,
-        }
+        (position.version, position.at_us, slide, self.view.link_options(&self.session).parts())
     }
 }
 

@@ -192,7 +192,7 @@ impl Workspace {
         }
         self.session.load_script(run, fx);
         // The buttons of the selection would hide Continue.
-        self.clear_selection_for_stop(fx);
+        self.view.clear_selection_for_stop(&mut self.session.runs.active, fx);
         fx.invalidate(Derived::Title);
     }
 }

@@ -29,7 +29,11 @@ impl Workspace {
                 Action::Playback(StepForward | StepBack)
                 | Action::Page(PageAction::Blank | PageAction::PausePoints),
             ) => None,
-            (Host::Slides, Action::Page(PageAction::Escape)) if !self.has_overlay() => None,
+            (Host::Slides, Action::Page(PageAction::Escape))
+                if !self.view.has_overlay(self.pane()) =>
+            {
+                None
+            }
             _ => Some(intent),
         }
     }

@@ -152,7 +152,7 @@ impl Workspace {
         };
         self.load(Run::open(runs.first.clone(), origin)?, fx);
         self.session.open_second_run(runs, fx);
-        self.apply_link_options(options);
+        self.view.apply_link_options(options, &mut self.session);
         Ok(())
     }
 

@@ -8,7 +8,7 @@ use crate::ports::focus;
 use crate::ui::effect::{Derived, Effect, Effects};
 use crate::ui::intent::{
     Action, ComparisonAction, ComparisonIntent, DeckIntent, PageAction, QuestionAction, RunAction,
-    RunIntent, Tab, ToolAction, ViewAction, ViewIntent, WhyIntent,
+    RunIntent, Tab, ToolAction, ViewAction, ViewIntent,
 };
 
 impl Workspace {
@@ -25,7 +25,7 @@ impl Workspace {
     }
 
     pub(crate) fn perform_question_action(&mut self, action: QuestionAction, fx: &mut Effects) {
-        self.clear_selection_for_stop(fx);
+        self.view.clear_selection_for_stop(&mut self.session.runs.active, fx);
         self.session.activate_run_with_stops(fx);
         self.answers.perform(action, &mut self.session, self.deck.as_mut(), &mut self.view, fx);
     }
@@ -169,18 +169,6 @@ impl Workspace {
             ViewIntent::SwapDrag => self.playgrounds.drag = self.playgrounds.drag.other(),
             ViewIntent::FocusHeader => fx.push(Effect::FocusAfterRender("do-all-controls")),
             ViewIntent::CloseViolation => session.runs.dismiss_violations(),
-        }
-    }
-
-    pub(crate) fn handle_why(&mut self, intent: WhyIntent, fx: &mut Effects) {
-        let Self { session, view, .. } = self;
-        match intent {
-            WhyIntent::Explain(step) => view.explanation.explain(step, session, fx),
-            WhyIntent::ExplainInterval(topic, interval) => {
-                view.explanation.explain_interval(topic, interval, session, fx);
-            }
-            WhyIntent::ExplainSubject(index) => view.explanation.choose(index, session, fx),
-            WhyIntent::ReplayWithout(index) => view.replay_without(index, session, fx),
         }
     }
 

@@ -35,7 +35,7 @@ impl Workspace {
             }
             return;
         }
-        self.clear_selection_for_stop(fx);
+        self.view.clear_selection_for_stop(&mut self.session.runs.active, fx);
         let shared = self.changed_shared_slide();
         let Self { session, deck, view, .. } = self;
         if let Some((deck, departure)) = deck.as_mut().zip(session.first_change) {

@@ -1,7 +1,7 @@
 //! Replaces the open runs by a scenario, a link, a file, or the same script with other settings.
 
 use catalog::decks::{Moment, Runs};
-use catalog::links::{Link, LinkContent, LinkOptions};
+use catalog::links::{Link, LinkContent};
 use catalog::playground::given;
 use run_format::SavedRun;
 use view_model::{Warning, WarningKind};
@@ -273,16 +273,9 @@ impl Workspace {
         self.session.open_second_run(runs, fx);
         // A file does not record the view.
         if origin != Origin::File {
-            self.apply_link_options(link.options);
+            self.view.apply_link_options(link.options, &mut self.session);
         }
         Ok(())
-    }
-
-    pub(super) fn apply_link_options(&mut self, options: LinkOptions) {
-        self.view.is_lecture |= options.lecture;
-        self.view.pin_arrangement(options.arrangement);
-        self.view.rules.is_open = options.rules;
-        self.session.runs.suggest_main_view(options.main_view.map(Into::into));
     }
 }
 

@@ -84,4 +84,11 @@ impl ViewState {
             fx.push(Effect::ScrollDrawerToTop);
         }
     }
+
+    /// In the simple player, the faults of a selected node would hide the choices of the next stop.
+    pub(crate) fn clear_selection_for_stop(&mut self, pane: &mut Pane, fx: &mut Effects) {
+        if self.is_simple() {
+            self.select(None, pane, fx);
+        }
+    }
 }

@@ -38,7 +38,7 @@ impl Workspace {
     }
 
     fn go_forward(&mut self, fx: &mut Effects) {
-        self.clear_selection_for_stop(fx);
+        self.view.clear_selection_for_stop(&mut self.session.runs.active, fx);
         self.session.activate_run_with_stops(fx);
         match self.paging().next() {
             Next::Answer => self.perform_question_action(QuestionAction::ShowAnswer, fx),
@@ -60,7 +60,7 @@ impl Workspace {
     }
 
     fn go_back(&mut self, fx: &mut Effects) {
-        self.clear_selection_for_stop(fx);
+        self.view.clear_selection_for_stop(&mut self.session.runs.active, fx);
         self.session.activate_run_with_stops(fx);
         match self.paging().previous() {
             Previous::HideAnswer => return self.answers.hide(fx),
@@ -85,13 +85,6 @@ impl Workspace {
         self.answers.refresh(&self.session, self.deck.as_ref(), fx);
         if self.quiz().is_answer_next() {
             self.answers.show(&self.session, fx);
-        }
-    }
-
-    /// In the simple player, the faults of a selected node would hide the choices of the next stop.
-    pub(crate) fn clear_selection_for_stop(&mut self, fx: &mut Effects) {
-        if self.view.is_simple() {
-            self.view.select(None, &mut self.session.runs.active, fx);
         }
     }
 }
