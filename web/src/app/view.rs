@@ -80,6 +80,9 @@ impl App {
         let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
         let is_card = workspace.deck.as_ref().and_then(OpenDeck::card).is_some();
         let workbench = workspace.workbench.as_deref();
+        let deck = workspace.deck.as_ref();
+        let shows_slider =
+            deck.is_some_and(|deck| deck.shows_slider(&workspace.session, &workspace.view));
         let editor = workbench.filter(|_| workspace.has_editor());
         let listing = workbench.filter(|_| workspace.algorithm().shown_code().is_some());
         let class =
@@ -113,7 +116,7 @@ impl App {
                 { view(editor) }
                 { picture::view(workspace, self.dialogs.open.as_ref(), &overlay, &self.callbacks) }
                 { view(listing) }
-                if workspace.shows_slider() { { (controls::loaded().slider)(self) } }
+                if shows_slider { { (controls::loaded().slider)(self) } }
                 if has_strip { { (controls::loaded().strip)(self) } }
                 if workspace.is_home {
                     <Cards theme={self.preferences.theme} intent={intent.clone()} />

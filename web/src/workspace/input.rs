@@ -73,7 +73,11 @@ impl Workspace {
                 self.open_built_in_deck(name, fx);
                 self.go_to_slide(index, fx);
             }
-            DeckIntent::ToggleCode => self.toggle_code(),
+            DeckIntent::ToggleCode => {
+                if let Some(deck) = &mut self.deck {
+                    deck.is_code_requested ^= true;
+                }
+            }
             DeckIntent::EditProtocol => self.edit_protocol(fx),
             DeckIntent::BackToTalk => self.return_to_talk(fx),
             DeckIntent::GoTo(index) => self.go_to_slide(index, fx),

@@ -32,18 +32,6 @@ impl Workspace {
         level
     }
 
-    /// Whether the slider of the slide is on screen. The simple player offers it once the slide has
-    /// told its own story, and not beside the consequences of a fault.
-    pub(crate) fn shows_slider(&self) -> bool {
-        let Some(deck) = self.deck.as_ref().filter(|deck| deck.slider.is_some()) else {
-            return false;
-        };
-        let progress = deck.progress(&self.session);
-        let is_told = progress.is_some_and(|(reached, count)| reached == count);
-        !self.view.is_simple()
-            || !self.is_off_script() && (is_told || deck.moved_slider().is_some())
-    }
-
     /// Whether the code of the run can be edited beside it.
     pub(crate) fn has_editor(&self) -> bool {
         self.pane().run.program().is_some() && self.deck.is_none()
@@ -100,7 +88,11 @@ mod tests {
             let mut page = workspace("");
             page.environment.preferred_level = preferred_level;
             open(&mut page, &format!("#deck=paxos&slide=duel&stop={stop}"));
-            assert_eq!(page.shows_slider(), is_shown, "{preferred_level:?} at {stop}");
+            assert_eq!(
+                page.deck.unwrap().shows_slider(&page.session, &page.view),
+                is_shown,
+                "{preferred_level:?} at {stop}"
+            );
         }
     }
 

@@ -21,12 +21,6 @@ pub(crate) struct Talk {
 }
 
 impl Workspace {
-    pub(super) const fn toggle_code(&mut self) {
-        if let Some(deck) = &mut self.deck {
-            deck.is_code_requested ^= true;
-        }
-    }
-
     /// Leaves the deck for the workbench, with the run of the slide at the same time.
     pub(super) fn edit_protocol(&mut self, fx: &mut Effects) {
         let (mut saved, at_us) = (self.pane().run.save(OpensAt::Start), self.session.at_us());
@@ -91,6 +85,7 @@ mod tests {
 
     use super::*;
     use crate::test_support::{address, install_engine, workspace};
+    use crate::ui::intent::DeckIntent;
     use crate::ui::intent::PlaybackAction;
 
     /// Two slides with one program. The first names a function.
@@ -111,7 +106,7 @@ mod tests {
         assert!(page.algorithm().shown_code().is_some() && !page.algorithm().offers_code());
         page.go_to_slide(1, fx);
         assert!(page.algorithm().shown_code().is_none() && page.algorithm().offers_code());
-        page.toggle_code();
+        page.handle_deck(&DeckIntent::ToggleCode, &mut Effects::default());
         assert_eq!(page.algorithm().excerpt().unwrap().function.as_deref(), Some("onStart"));
         page.go_to_slide(0, fx);
         page.go_to_slide(1, fx);

@@ -1,13 +1,13 @@
 //! Opens decks, and turns the open runs into a slide.
 
-use catalog::decks::{self, Moment, Runs, Target};
-use catalog::links::{Changes, LinkOptions, LinkedDeck};
+use catalog::decks::{self, Moment, Target};
+use catalog::links::{LinkOptions, LinkedDeck};
 use run_format::deck::{Content, Deck, NamedScenario, ShownCode, Slide};
 
 use super::Workspace;
 use super::edited_slide::TalkPart;
 use crate::features::deck::{Cursor, OpenDeck};
-use crate::pane::run::{Origin, Run};
+use crate::pane::run::Origin;
 use crate::ports::address::Host;
 use crate::ports::engine;
 use crate::ui::effect::{Derived, Effect, Effects};
@@ -78,8 +78,9 @@ impl Workspace {
             deck.seek_stop(number, &mut self.session, fx);
             deck.linked_stop = Some(number);
         }
-        if let Some(changes) = linked.place.changes.clone() {
-            let result = changes.and_then(|changes| self.change_slide(&changes, fx));
+        if let Some((deck, changes)) = self.deck.as_ref().zip(linked.place.changes.clone()) {
+            let result =
+                changes.and_then(|changes| deck.apply_changes(&changes, &mut self.session, fx));
             fx.report(result);
         }
         if options.arrangement.is_some() {
@@ -94,22 +95,6 @@ impl Workspace {
             self.session.runs.suggest_main_view(Some(view.into()));
         }
         Ok(())
-    }
-
-    /// Gives the runs of the current slide the faults and the moment of a link.
-    fn change_slide(&mut self, changes: &Changes, fx: &mut Effects) -> Result<(), String> {
-        let Some(own) = self.deck.as_ref().and_then(OpenDeck::own_runs) else { return Ok(()) };
-        let is_altered = changes.alter(&own);
-        let Runs { first, second, .. } = changes.apply(own);
-        let run = Run::open(first, Origin::Scenario)?;
-        if is_altered {
-            self.session.record_change();
-        }
-        self.session.end_comparison(fx);
-        self.session.replace_active(run, fx);
-        let result = second.map_or(Ok(()), |second| self.session.compare_with(second, fx));
-        self.session.play_as_slide();
-        result
     }
 
     pub(crate) fn open_built_in_deck(&mut self, name: &str, fx: &mut Effects) {

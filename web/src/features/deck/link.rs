@@ -6,7 +6,9 @@ use playback::OpensAt;
 
 use super::OpenDeck;
 use super::slider::SliderState;
+use crate::pane::run::{Origin, Run};
 use crate::session::Session;
+use crate::ui::effect::Effects;
 use crate::ui::slot::Slot;
 
 impl OpenDeck {
@@ -50,5 +52,26 @@ impl OpenDeck {
             && frame.position.step == pane.run.simulation.timeline().steps_until(start_us);
         // A link cannot name the pause points that a slide skips.
         (is_at_start || frame.stops.here.is_some() && 0 < reached).then_some(reached)
+    }
+
+    /// Gives the runs of the current slide the faults and the moment of a link.
+    pub(crate) fn apply_changes(
+        &self,
+        changes: &Changes,
+        session: &mut Session,
+        fx: &mut Effects,
+    ) -> Result<(), String> {
+        let Some(own) = self.own_runs() else { return Ok(()) };
+        let is_altered = changes.alter(&own);
+        let Runs { first, second, .. } = changes.apply(own);
+        let run = Run::open(first, Origin::Scenario)?;
+        if is_altered {
+            session.record_change();
+        }
+        session.end_comparison(fx);
+        session.replace_active(run, fx);
+        let result = second.map_or(Ok(()), |second| session.compare_with(second, fx));
+        session.play_as_slide();
+        result
     }
 }

@@ -111,4 +111,15 @@ impl OpenDeck {
         self.show(cursor, session, view, fx);
         Ok(())
     }
+
+    /// Whether the slider of the slide is on screen. The simple player offers it once the slide has
+    /// told its own story, and not beside the consequences of a fault.
+    pub(crate) fn shows_slider(&self, session: &Session, view: &ViewState) -> bool {
+        if self.slider.is_none() {
+            return false;
+        }
+        let is_told = self.progress(session).is_some_and(|(reached, count)| reached == count);
+        !view.is_simple()
+            || session.first_change.is_none() && (is_told || self.moved_slider().is_some())
+    }
 }
