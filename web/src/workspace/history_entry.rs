@@ -98,7 +98,10 @@ impl Workspace {
             is_home: false,
             level: Some(self.view.level),
             talk: self.talk_part(),
-            experiment: self.experiment().map(|(experiment, _)| experiment.id.to_owned()),
+            experiment: self
+                .playgrounds
+                .suggested(self.pane())
+                .map(|(experiment, _)| experiment.id.to_owned()),
         }
     }
 
@@ -119,7 +122,7 @@ impl Workspace {
             self.restore_talk_part(part);
         }
         if let Some(id) = experiment {
-            self.choose_experiment(id, fx);
+            self.playgrounds.choose_experiment(id, &mut self.session.runs.active, fx);
         }
         if let Some(level) = level {
             fx.take_stale(Derived::Level);

@@ -235,9 +235,9 @@ impl Workspace {
                     self.view.pin_arrangement(options.arrangement);
                 }
                 if let Some(id) = experiment
-                    && self.choose_experiment(id, fx)
+                    && self.playgrounds.choose_experiment(id, &mut self.session.runs.active, fx)
                 {
-                    self.skip_to_experiment(fx);
+                    self.playgrounds.skip_to_experiment(&mut self.session, fx);
                 }
             }
             LinkContent::Deck(deck) => {

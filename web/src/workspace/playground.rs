@@ -4,9 +4,8 @@
 mod tests;
 
 use catalog::playground::{self, given};
-use playback::Seek;
 use run_format::SavedRun;
-use system_api::{Experiment, Playground};
+use system_api::Playground;
 
 use super::Workspace;
 use crate::features::playground::show::{self, Show, Turn};
@@ -96,7 +95,7 @@ impl Workspace {
                 let Some(playground) = self.playground() else { return };
                 let next = self.playgrounds.experiment(playground, self.pane()).number;
                 self.playgrounds.turn_to(next, &mut self.session.runs.active);
-                self.skip_to_experiment(fx);
+                self.playgrounds.skip_to_experiment(&mut self.session, fx);
             }
             PlaygroundIntent::ShowMe => self.show_experiment(fx),
             PlaygroundIntent::StopShow => {
@@ -116,14 +115,8 @@ impl Workspace {
         turn
     }
 
-    /// The experiment that the open playground suggests, and when that playground is ready.
-    pub(super) fn experiment(&self) -> Option<(&'static Experiment, u64)> {
-        let playground = self.pane().run.simulation.playground()?;
-        Some((self.playgrounds.experiment(playground, self.pane()).data, playground.ready_us))
-    }
-
     fn show_experiment(&mut self, fx: &mut Effects) {
-        let Some((experiment, ready_us)) = self.experiment() else { return };
+        let Some((experiment, ready_us)) = self.playgrounds.suggested(self.pane()) else { return };
         // It has none of the user's names for the nodes, because the answer would not.
         let saved = playground::start_for(self.pane().run.system.name, experiment);
         let Some(saved) = fx.report(saved) else { return };
@@ -137,29 +130,6 @@ impl Workspace {
         show::point(None, &mut self.session.runs.active, fx);
         self.restarts.join_show(&self.session);
         self.playgrounds.show = Some(Show::new(experiment, self.pane(), ready_us));
-    }
-
-    /// Turns to the experiment with this id. Returns whether the playground has it, and else says so.
-    pub(super) fn choose_experiment(&mut self, id: &str, fx: &mut Effects) -> bool {
-        let pane = &mut self.session.runs.active;
-        let experiments =
-            pane.run.simulation.playground().map_or(&[][..], |playground| playground.experiments);
-        let Some(index) = experiments.iter().position(|experiment| experiment.id == id) else {
-            let ids: Vec<&str> = experiments.iter().map(|experiment| experiment.id).collect();
-            fx.notify(format!("Unknown experiment “{id}” (choose from {})", ids.join(", ")));
-            return false;
-        };
-        self.playgrounds.turn_to(index, pane);
-        true
-    }
-
-    /// Skips what an untouched run does before its experiment begins: Raft's first election.
-    pub(super) fn skip_to_experiment(&mut self, fx: &mut Effects) {
-        let Some((experiment, ready_us)) = self.experiment() else { return };
-        let begins_us = experiment.begins_us(ready_us);
-        if self.session.at_us().max(ready_us) < begins_us && !self.pane().data.frame.can_undo {
-            self.session.seek(Seek::To(begins_us), fx);
-        }
     }
 
     /// What a presenter's remote does: it shows the experiment, holds and resumes it, and after its

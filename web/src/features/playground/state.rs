@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use catalog::decks::Runs;
 use catalog::playground;
-use playback::OpensAt;
+use playback::{OpensAt, Seek};
 use run_format::SavedRun;
 use run_format::deck::Deck;
 use system_api::Playground;
@@ -181,5 +181,38 @@ impl Playgrounds {
             catalog::drop_unused_names(&mut saved);
         }
         Ok(saved)
+    }
+
+    /// The experiment that the open playground suggests, and when that playground is ready.
+    pub(crate) fn suggested(&self, pane: &Pane) -> Option<(&'static system_api::Experiment, u64)> {
+        let playground = pane.run.simulation.playground()?;
+        Some((self.experiment(playground, pane).data, playground.ready_us))
+    }
+
+    /// Turns to the experiment with this id. Returns whether the playground has it, and else says so.
+    pub(crate) fn choose_experiment(
+        &mut self,
+        id: &str,
+        pane: &mut Pane,
+        fx: &mut Effects,
+    ) -> bool {
+        let experiments =
+            pane.run.simulation.playground().map_or(&[][..], |playground| playground.experiments);
+        let Some(index) = experiments.iter().position(|experiment| experiment.id == id) else {
+            let ids: Vec<&str> = experiments.iter().map(|experiment| experiment.id).collect();
+            fx.notify(format!("Unknown experiment “{id}” (choose from {})", ids.join(", ")));
+            return false;
+        };
+        self.turn_to(index, pane);
+        true
+    }
+
+    /// Skips what an untouched run does before its experiment begins: Raft's first election.
+    pub(crate) fn skip_to_experiment(&self, session: &mut Session, fx: &mut Effects) {
+        let Some((experiment, ready_us)) = self.suggested(&session.runs.active) else { return };
+        let begins_us = experiment.begins_us(ready_us);
+        if session.at_us().max(ready_us) < begins_us && !session.runs.active.data.frame.can_undo {
+            session.seek(Seek::To(begins_us), fx);
+        }
     }
 }

@@ -186,7 +186,7 @@ fn reload_keeps_the_experiment() {
     let entry = User::at_second_step().0.history_entry().parse(|| None);
     let mut user = User::open("");
     user.act(|page, fx| page.restore(&entry, fx));
-    assert_eq!(user.0.experiment().unwrap().0.id, "lying-backup");
+    assert_eq!(user.0.playgrounds.suggested(user.0.pane()).unwrap().0.id, "lying-backup");
 }
 
 #[test]
