@@ -68,7 +68,12 @@ impl App {
 /// Adapts the intent of a key to the state of the page. `None` leaves the key to the browser.
 fn in_context(intent: Intent, workspace: &Workspace, dialog: Option<&Dialog>) -> Option<Intent> {
     let has_deck = workspace.deck.is_some();
-    let intent = if dialog.is_none() { workspace.key_in_host(intent)? } else { intent };
+    let Workspace { environment, view, .. } = workspace;
+    let intent = if dialog.is_none() {
+        environment.key_in_host(intent, view, workspace.pane())?
+    } else {
+        intent
+    };
     let intent = if has_deck { in_deck(intent) } else { intent };
     let choices =
         workspace.quiz().choices().filter(Choices::is_open).map_or(0, |it| it.texts.len());

@@ -14,7 +14,7 @@ impl App {
         let session = &mut workspace.session;
         match action {
             PageAction::AllControls => {
-                let level = workspace.toggle_level(fx);
+                let level = workspace.environment.toggle_level(&mut workspace.view, fx);
                 // What a reader does in somebody's article says nothing about the page itself.
                 if !workspace.environment.is_embedded() {
                     preferences.set_level(level);

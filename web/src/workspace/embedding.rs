@@ -2,7 +2,9 @@
 
 use playback::OpensAt;
 
-use super::Workspace;
+use super::{Environment, Workspace};
+use crate::features::view_state::ViewState;
+use crate::pane::Pane;
 use crate::ports::address::Host;
 use crate::ui::intent::{Action, Intent, PageAction, PlaybackAction};
 
@@ -15,11 +17,18 @@ impl Workspace {
         };
         self.full_page_url = self.links.url(&fragment);
     }
+}
 
+impl Environment {
     /// What the intent of a key means inside the host. `None` leaves the key to the host.
-    pub(crate) fn key_in_host(&self, intent: Intent) -> Option<Intent> {
+    pub(crate) fn key_in_host(
+        &self,
+        intent: Intent,
+        view: &ViewState,
+        pane: &Pane,
+    ) -> Option<Intent> {
         use PlaybackAction::{StepBack, StepForward};
-        let (Some(host), Intent::Do(action)) = (self.environment.host, &intent) else {
+        let (Some(host), Intent::Do(action)) = (self.host, &intent) else {
             return Some(intent);
         };
         match (host, action) {
@@ -29,11 +38,7 @@ impl Workspace {
                 Action::Playback(StepForward | StepBack)
                 | Action::Page(PageAction::Blank | PageAction::PausePoints),
             ) => None,
-            (Host::Slides, Action::Page(PageAction::Escape))
-                if !self.view.has_overlay(self.pane()) =>
-            {
-                None
-            }
+            (Host::Slides, Action::Page(PageAction::Escape)) if !view.has_overlay(pane) => None,
             _ => Some(intent),
         }
     }

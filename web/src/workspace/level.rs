@@ -1,9 +1,20 @@
 //! Decides between the simple player and all controls.
 
-use super::Workspace;
-use crate::features::view_state::Level;
+use super::{Environment, Workspace};
+use crate::features::view_state::{Level, ViewState};
 use crate::pane::run::Origin;
 use crate::ui::effect::{Effect, Effects};
+
+impl Environment {
+    /// Switches to the other level as the user's own choice, and returns it.
+    pub(crate) fn toggle_level(&mut self, view: &mut ViewState, fx: &mut Effects) -> Level {
+        let level = if view.is_simple() { Level::AllControls } else { Level::Simple };
+        self.preferred_level = level;
+        view.show_level(level, fx);
+        fx.push(Effect::FocusAfterRender("do-all-controls"));
+        level
+    }
+}
 
 impl Workspace {
     /// Shows the level that suits what has just been opened.
@@ -21,15 +32,6 @@ impl Workspace {
             Level::AllControls
         };
         self.view.set_level(level, fx);
-    }
-
-    /// Switches to the other level as the user's own choice, and returns it.
-    pub(crate) fn toggle_level(&mut self, fx: &mut Effects) -> Level {
-        let level = if self.view.is_simple() { Level::AllControls } else { Level::Simple };
-        self.environment.preferred_level = level;
-        self.view.show_level(level, fx);
-        fx.push(Effect::FocusAfterRender("do-all-controls"));
-        level
     }
 
     /// Whether the code of the run can be edited beside it.

@@ -7,7 +7,7 @@ use run_format::SavedRun;
 use view_model::{Warning, WarningKind};
 
 use super::Workspace;
-use super::restart::{FieldError, Restart};
+use super::restart::{FieldError, Restart, fit_captions};
 use crate::features::deck::OpenDeck;
 use crate::pane::run::{self, Origin, Run};
 use crate::ui::effect::{Derived, Effect, Effects};
@@ -107,7 +107,8 @@ impl Workspace {
             Restart::ToggleClock => _ = self.reopen(saved, fx),
             Restart::Settings(_) | Restart::Bug(_) => {
                 let mut saved = saved;
-                let has_lost_captions = self.fit_captions(&mut saved);
+                let has_lost_captions =
+                    fit_captions(&mut saved, &self.session.runs, self.deck.as_ref());
                 if self.reopen(saved.clone(), fx) {
                     fx.push(Effect::CloseDialog);
                     if has_lost_captions {
@@ -120,26 +121,6 @@ impl Workspace {
                 }
             }
         }
-    }
-
-    /// Leaves out the written captions that a changed run makes false. Returns whether there are any.
-    fn fit_captions(&self, changed: &mut SavedRun) -> bool {
-        let run = &self.pane().run;
-        // An author adjusts the settings and the captions in turns.
-        let is_own = matches!(run.origin, Origin::Page | Origin::File | Origin::EditedSlide);
-        if is_own || self.presents_own_talk() || run.program().is_some() {
-            return false;
-        }
-        let mut written = run.without_interventions();
-        // Undoing the change must bring back the captions that it has removed.
-        let scenario = self.session.runs.scenario.filter(|_| self.deck.is_none());
-        let built_in = scenario.map(|scenario| Runs::of_scenario(scenario).first);
-        if let Some(built_in) = built_in.filter(|built_in| has_words_of(&written, built_in)) {
-            written = built_in;
-            let SavedRun { script, about, questions, expect, .. } = written.clone();
-            *changed = SavedRun { script, about, questions, expect, ..changed.clone() };
-        }
-        catalog::keep_true_captions(&written, changed)
     }
 
     /// Opens the default run of another system. An edited slide gets it only if that costs no work.
@@ -277,15 +258,6 @@ impl Workspace {
         }
         Ok(())
     }
-}
-
-/// Whether all captions and questions of a run are those of the original, and none is reworded.
-fn has_words_of(run: &SavedRun, original: &SavedRun) -> bool {
-    let is_original = |text: &String| {
-        text.is_empty()
-            || original.script.iter().any(|own| own.caption == *text || own.question == *text)
-    };
-    run.script.iter().all(|action| is_original(&action.caption) && is_original(&action.question))
 }
 
 /// Shows the error as a notice, and returns its message.

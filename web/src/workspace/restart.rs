@@ -1,12 +1,15 @@
 //! The ways to start a run again, and their errors.
 
+use catalog::decks::Runs;
 use playback::{OpenError, Simulation};
 use run_format::check::RunField::SettingValue;
 use run_format::{ClockMode, SavedRun, alias};
 use view_model::{Bug, SettingForm};
 
+use crate::features::deck::OpenDeck;
 use crate::pane::Pane;
-use crate::pane::run::System;
+use crate::pane::run::{Origin, System};
+use crate::session::open_runs::OpenRuns;
 use crate::ui::effect::{Effect, Effects};
 use crate::ui::notice::Notice;
 
@@ -78,6 +81,39 @@ impl Restart {
     }
 }
 
+/// Leaves out the written captions that a changed run makes false. Returns whether there are any.
+pub(super) fn fit_captions(
+    changed: &mut SavedRun,
+    runs: &OpenRuns,
+    deck: Option<&OpenDeck>,
+) -> bool {
+    let run = &runs.active.run;
+    // An author adjusts the settings and the captions in turns.
+    let is_own = matches!(run.origin, Origin::Page | Origin::File | Origin::EditedSlide);
+    if is_own || deck.is_some_and(|deck| deck.is_own) || run.program().is_some() {
+        return false;
+    }
+    let mut written = run.without_interventions();
+    // Undoing the change must bring back the captions that it has removed.
+    let scenario = runs.scenario.filter(|_| deck.is_none());
+    let built_in = scenario.map(|scenario| Runs::of_scenario(scenario).first);
+    if let Some(built_in) = built_in.filter(|built_in| has_words_of(&written, built_in)) {
+        written = built_in;
+        let SavedRun { script, about, questions, expect, .. } = written.clone();
+        *changed = SavedRun { script, about, questions, expect, ..changed.clone() };
+    }
+    catalog::keep_true_captions(&written, changed)
+}
+
+/// Whether all captions and questions of a run are those of the original, and none is reworded.
+fn has_words_of(run: &SavedRun, original: &SavedRun) -> bool {
+    let is_original = |text: &String| {
+        text.is_empty()
+            || original.script.iter().any(|own| own.caption == *text || own.question == *text)
+    };
+    run.script.iter().all(|action| is_original(&action.caption) && is_original(&action.question))
+}
+
 /// An error in the value of one setting.
 #[derive(Debug)]
 pub(super) struct FieldError {
@@ -108,7 +144,6 @@ fn change_setting(saved: &mut SavedRun, key: &str, value: &str) -> Result<(), Fi
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::pane::run::Origin;
     use crate::test_support::workspace;
 
     #[test]

@@ -7,6 +7,7 @@ use run_format::Program;
 use view_model::{SourceKind, SourceLine};
 
 use super::{HistoryEntry, Workspace};
+use crate::pane::Pane;
 use crate::pane::run::Origin;
 use crate::ui::effect::{Effect, Effects};
 
@@ -18,6 +19,15 @@ pub(crate) struct Talk {
     at_us: u64,
     /// The line at which the editor opens.
     line: Option<SourceLine>,
+}
+
+impl Talk {
+    /// The line that the slide has shown, until the code is edited or the playhead moves.
+    pub(crate) fn line(&self, pane: &Pane) -> Option<&SourceLine> {
+        let is_unchanged =
+            pane.run.program() == Some(&self.program) && pane.position().at_us == self.at_us;
+        self.line.as_ref().filter(|_| is_unchanged)
+    }
 }
 
 impl Workspace {
@@ -60,14 +70,6 @@ impl Workspace {
     pub(crate) fn talk(&self) -> Option<&Talk> {
         let program = self.pane().run.program().filter(|_| self.deck.is_none())?;
         self.talk.as_ref().filter(|talk| talk.program.step == program.step)
-    }
-
-    /// The line that the slide has shown, until the code is edited or the playhead moves.
-    pub(crate) fn line_of_talk(&self) -> Option<&SourceLine> {
-        let talk = self.talk()?;
-        let is_unchanged =
-            self.pane().run.program() == Some(&talk.program) && self.session.at_us() == talk.at_us;
-        talk.line.as_ref().filter(|_| is_unchanged)
     }
 
     pub(super) fn return_to_talk(&mut self, fx: &mut Effects) {
@@ -119,7 +121,7 @@ mod tests {
         let slide = address(&page);
         page.edit_protocol(fx);
         page.refresh(fx);
-        assert_eq!(page.line_of_talk().map(|source| source.line), Some(5));
+        assert_eq!(page.talk().unwrap().line(page.pane()).map(|source| source.line), Some(5));
         page.perform_playback(PlaybackAction::NextPausePoint, fx);
         assert!(page.session.player.is_playing());
         page.return_to_talk(fx);

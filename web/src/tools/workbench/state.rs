@@ -187,7 +187,8 @@ impl<S: Store> State<S> {
     fn follow_source(&mut self, workspace: &Workspace) {
         let is_editing = self.edited_at_us == Some(workspace.session.at_us());
         let source = source::line(&workspace.session, |step| self.is_explained(step));
-        let source = source.or(workspace.line_of_talk().filter(|_| self.misstep().is_none()));
+        let of_talk = workspace.talk().and_then(|talk| talk.line(workspace.pane()));
+        let source = source.or(of_talk.filter(|_| self.misstep().is_none()));
         if source == self.source.as_ref() {
             return;
         }
