@@ -195,7 +195,8 @@ impl Captions<'_> {
         }
     }
 
-    /// The status of the user's request, unless the main text already has that sentence.
+    /// The status of the user's request, unless the main text already has that sentence. An outcome,
+    /// a client's note and a stored caption can each have it, or word the same reply differently.
     fn untold_request(&self, text: &CaptionText) -> Option<String> {
         self.session.first_change?;
         let status = self.pane.run.simulation.request()?.text.to_string();
