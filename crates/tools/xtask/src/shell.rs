@@ -232,7 +232,8 @@ fn format_command(command: &Command) -> String {
     parts.map(|word| word.to_string_lossy()).collect::<Vec<_>>().join(" ")
 }
 
-#[cfg(all(test, unix))]
+#[cfg(test)]
+#[cfg(unix)]
 mod tests {
     use super::*;
 
