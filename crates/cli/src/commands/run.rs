@@ -232,7 +232,8 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
     }
     if let Some(violation) = result.frame.violation.as_ref().filter(|_| saved.program.is_some()) {
         result.source = source_at(&mut sim, Seek::AfterStep(violation.step));
-        result.misstep = exercises::Misstep::find(&result.saved, violation.step);
+        let starter = options.common.source.starter(&saved);
+        result.misstep = exercises::Misstep::find(&result.saved, violation.step, &starter);
     }
     // The trace and the history replay the run, in the memory that this frees.
     drop(sim);

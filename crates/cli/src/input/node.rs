@@ -155,6 +155,17 @@ impl NodeOptions {
         step.map_err(Failure::Input)
     }
 
+    /// The starter of `--exercise`, or else of the built-in step that the code of a run is for. Empty
+    /// if there is neither.
+    pub(crate) fn starter(&self, run: &SavedRun) -> String {
+        let step = match (&self.exercise, &run.program) {
+            (Some(name), _) => exercise::step(name, self.step.as_deref()).ok(),
+            (None, Some(program)) => exercise::built_in_step(&program.step),
+            (None, None) => None,
+        };
+        step.map(|step| step.starter).unwrap_or_default()
+    }
+
     /// The code in the file of `--problem`.
     fn problem(&self) -> Result<Option<String>, Failure> {
         self.problem.as_deref().map(files::read_one).transpose().map_err(Failure::Input)

@@ -107,6 +107,11 @@ impl Source {
         Ok(Content::Input(input))
     }
 
+    /// The code that the author of a run's program was given, or nothing.
+    pub(crate) fn starter(&self, run: &SavedRun) -> String {
+        self.node.starter(run)
+    }
+
     /// Warns if `--exercise` names one that is not built in. A run has only the key of its step,
     /// which is enough only for a built-in exercise.
     pub(crate) fn warn_without_exercise(&self) {

@@ -67,7 +67,8 @@ pub(crate) fn check(
     warn_if_ignored(std::slice::from_ref(&step));
     let request = request(&step, &program, seeds, crashes);
     let report = play(Checker::new(request).map_err(Failure::Input)?, options.jobs);
-    let checks: Vec<Checked<'_>> = report.checks.iter().map(Checked::new).collect();
+    let checks: Vec<Checked<'_>> =
+        (0..report.checks.len()).map(|index| Checked::new(&report, index)).collect();
     let verdict = report.verdict().expect("every check has finished");
     if options.json {
         output::json(&to_json(main, &step, verdict, &checks), out)?;
@@ -117,20 +118,23 @@ fn play(mut checker: Checker, jobs: Jobs) -> Report {
 /// The result of a check, with what a replay of its failure shows.
 struct Checked<'a> {
     report: &'a CheckReport,
+    /// The index of the check from whose failure this one follows.
+    cause: Option<usize>,
     source: Option<SourceLine>,
     transcript: Transcript,
 }
 
 impl<'a> Checked<'a> {
-    fn new(report: &'a CheckReport) -> Self {
+    fn new(all: &'a Report, index: usize) -> Self {
+        let (report, cause) = (&all.checks[index], all.cause_of(index));
         let Some(failure) = report.status.failure() else {
-            return Self { report, source: None, transcript: Transcript::default() };
+            return Self { report, cause, source: None, transcript: Transcript::default() };
         };
         let mut simulation = catalog::open(&failure.run).expect("the check has played this run");
         let source = source_at(&mut simulation, Seek::SavedPosition);
         // A schedule that was not followed ends at a step that has no part in that.
         let source = source.filter(|_| failure.invariant.is_some());
-        Self { report, source, transcript: simulation.timeline().transcript() }
+        Self { report, cause, source, transcript: simulation.timeline().transcript() }
     }
 
     fn row(&self) -> Vec<String> {
@@ -165,6 +169,7 @@ impl<'a> Checked<'a> {
                 "evidence": failure.explanation,
                 "source": self.source.as_ref().map(source_json),
                 "misstep": failure.misstep,
+                "follows_from": self.cause,
                 "hint": Some(hint).filter(|hint| !hint.is_empty()),
                 "seed": failure.seed,
                 "at_us": failure.at_us,
@@ -218,19 +223,12 @@ fn write(
     write_columns(&checks.iter().map(Checked::row).collect::<Vec<_>>(), out)?;
     let failed: Vec<_> =
         checks.iter().filter_map(|it| Some((it, it.report.status.failure()?))).collect();
-    for (index, (check, failure)) in failed.iter().enumerate() {
-        // A mistake such as a syntax error fails every check alike.
-        let is_alike =
-            |(_, other): &&(_, &exercises::Failure)| other.explanation == failure.explanation;
-        if failed[..index].iter().any(|it| is_alike(&it)) {
-            continue;
-        }
+    for (index, check) in checks.iter().enumerate().filter(|(_, check)| check.cause.is_none()) {
         check.write_failure(out)?;
-        let later = failed[index + 1..].iter().filter(is_alike);
-        let titles: Vec<&str> =
-            later.map(|(it, _): &(&Checked<'_>, _)| it.report.title.as_str()).collect();
+        let later = checks.iter().filter(|later| later.cause == Some(index));
+        let titles: Vec<&str> = later.map(|later| later.report.title.as_str()).collect();
         if !titles.is_empty() {
-            writeln!(out, "  The same failure in: {}", titles.join(", "))?;
+            writeln!(out, "  These failures follow from it: {}", titles.join(", "))?;
         }
     }
     if let Some(caveat) = checks.iter().find_map(|it| it.report.caveat()) {

@@ -41,6 +41,13 @@ pub(crate) fn open(name: &OsStr, step: Option<&str>) -> Result<(Exercise, Vec<St
     with_steps(exercise, step)
 }
 
+/// The built-in step with this key. The key may come from a link, so it never names a file.
+pub(super) fn built_in_step(key: &str) -> Option<Step> {
+    let (id, _) = key.split_once('/')?;
+    let exercise = exercises::built_in(id).or_else(|| lessons::exercise(id))?;
+    exercise.steps.into_iter().find(|step| step.key == key)
+}
+
 /// Whether this names a file or a link with an exercise, and not a built-in one.
 pub(super) fn is_own(name: &OsStr) -> bool {
     Path::new(name).is_file() || linked_file(&name.to_string_lossy()).is_some()

@@ -60,6 +60,8 @@ pub struct CheckRequest {
     /// The code to check.
     #[serde(with = "transport::program")]
     pub program: Program,
+    /// The code that the author was given, so that a failure can point to the author's own.
+    pub starter: String,
     /// How to run them.
     pub options: Options,
 }
@@ -67,7 +69,12 @@ pub struct CheckRequest {
 impl CheckRequest {
     /// The checks of a step, with the default options.
     pub fn new(step: &Step, program: &Program) -> Self {
-        Self { checks: step.checks.clone(), program: program.clone(), options: Options::default() }
+        Self {
+            checks: step.checks.clone(),
+            program: program.clone(),
+            starter: step.starter.clone(),
+            options: Options::default(),
+        }
     }
 
     /// The request as [`CheckJob::new`] takes it.
@@ -213,7 +220,7 @@ impl Checker {
         }
         let check = &mut self.report.checks[current];
         if let Status::Failed(failure) = &mut check.status {
-            failure.misstep = Misstep::find(&failure.run, failure.steps);
+            failure.misstep = Misstep::find(&failure.run, failure.steps, &self.request.starter);
             // The author had one bug in mind, but the misstep is about this one.
             if let Some(misstep) = &failure.misstep {
                 check.hint.clone_from(&misstep.question);

@@ -2,25 +2,32 @@
 //!
 //! An invariant fails when the damage shows, which can be long after the mistake. So the run is
 //! replayed as a list of turns, and the first turn that breaks a rule of Raft or Paxos is the
-//! misstep. If none does, it is the turn that made the state or the reply which the invariant
-//! objects to.
+//! misstep, unless a misspelt field has come before it. If there is neither, it is the turn that
+//! made the state or the reply which the invariant objects to, or the one at which the run got stuck.
 //!
 //! Invariant: the rules only explain a failure. They never decide a verdict, because a correct
 //! design may use other names, or do without a rule.
 
+mod acceptor;
 mod code;
 mod election;
+mod fields;
 mod paxos;
 mod raft;
 mod restart;
+mod source;
+mod stall;
 mod turns;
 
-use javascript_model::{COMPLETE_REPORT, Message, NO_ERRORS, printable};
+use javascript_model::{COMPLETE_REPORT, Message, NO_ERRORS, liveness_names, printable};
 use run_format::SavedRun;
 use serde::{Deserialize, Serialize};
 
 pub use self::code::{Block, Suspect};
+use self::source::Source;
 use self::turns::{Input, Turns};
+use crate::FAILED_CHECK;
+use crate::exercise::workload_of;
 use crate::player::Player;
 
 /// The most steps of a run that are searched.
@@ -62,31 +69,52 @@ struct Finding {
 enum Clue {
     /// It changed this key of the report.
     Changed(&'static str),
+    /// It changed this variable, which did not reach the disk.
+    Unsaved(&'static str),
     /// It sent this message.
     Sent(Message),
     /// It set the timer that began the turn.
     SetTimer,
+    /// The line with this index read this field.
+    Read(usize, String),
+    /// It should have changed this key of the report.
+    NoChange(&'static str),
+    /// It had enough replies, and should have gone on.
+    NoNextStep,
+    /// It should have done something with its input.
+    NoEffect,
+    /// The branch for its input should have answered.
+    NoAnswer,
 }
 
 /// Tests the turn with an index. The finding may be about an earlier turn.
 type Rule = fn(&Turns, usize) -> Option<Finding>;
 
 impl Misstep {
-    /// Replays a run that has failed after this many steps. `None` if no step is to blame, as when
-    /// a server does nothing, and after an error or an incomplete report, which explain themselves.
-    pub fn find(run: &SavedRun, steps: u64) -> Option<Self> {
+    /// Replays a run that has failed after this many steps. `starter` is the code that the author
+    /// was given, or empty. `None` if no step is to blame, and after an error or an incomplete
+    /// report, which explain themselves.
+    pub fn find(run: &SavedRun, steps: u64, starter: &str) -> Option<Self> {
         let mut player = Player::open(run.clone()).ok()?;
         let turns = Turns::record(&mut player, steps.min(STEPS_MAX));
         let invariant = player.run.unexpected().map(|it| it.invariant.name);
         if matches!(invariant, Some(NO_ERRORS | COMPLETE_REPORT)) {
             return None;
         }
-        let rules = [restart::RULES, election::RULES, raft::RULES, paxos::RULES].concat();
-        let broken =
-            (0..turns.all.len()).find_map(|at| rules.iter().find_map(|rule| rule(&turns, at)));
-        let Finding { turn, mistake, question, clue } = broken
+        let is_stall = match invariant {
+            Some(name) => liveness_names(player.world().config()).contains(&name),
+            None => run.source == FAILED_CHECK,
+        };
+        let source = Source::new(run.program.as_ref(), starter);
+        let mut finding = first_mistake(&turns, &source)
             .or_else(|| violating(&turns, invariant?))
-            .or_else(|| election::splits_every_vote(&turns))?;
+            .or_else(|| is_stall.then(|| stall::find(&turns, &source, workload_of(run)))?)
+            .or_else(|| election::splits_every_vote(&turns))
+            .or_else(|| election::keeps_old_leader(&turns).filter(|_| invariant.is_none()))?;
+        if is_stall && let Some(consequence) = stall::consequence(&turns, &source, &finding) {
+            finding.mistake = format!("{} {consequence}", finding.mistake);
+        }
+        let Finding { turn, mistake, question, clue } = finding;
         let turn = &turns.all[turn];
         let (input, body) = match &turn.input {
             Input::Start => ("its start".to_owned(), None),
@@ -104,9 +132,17 @@ impl Misstep {
             body,
             mistake,
             question: question.to_owned(),
-            suspect: run.program.as_ref().and_then(|it| code::suspect(it, &turn.input, &clue)),
+            suspect: code::suspect(&source, &turn.input, &clue),
         })
     }
+}
+
+/// The earliest turn that has a wrong field or breaks a rule.
+fn first_mistake(turns: &Turns, source: &Source<'_>) -> Option<Finding> {
+    let rules =
+        [restart::RULES, election::RULES, raft::RULES, paxos::RULES, acceptor::RULES].concat();
+    let broken = (0..turns.all.len()).find_map(|at| rules.iter().find_map(|rule| rule(turns, at)));
+    [fields::mismatch(turns, source), broken].into_iter().flatten().min_by_key(|it| it.turn)
 }
 
 /// The turn whose result violates an invariant. An invariant of progress has none.

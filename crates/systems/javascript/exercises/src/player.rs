@@ -1,7 +1,7 @@
 //! Plays one run until it fails, and turns it into a [`Failure`] that replays.
 
 use javascript_model::{
-    COMPLETE_REPORT, ENTRY, NO_ERRORS, ProgressWatch, ReportedKeys, has_no_verdict,
+    COMPLETE_REPORT, ENTRY, NO_ERRORS, ProgressWatch, ReportedKeys, has_no_verdict, liveness_names,
 };
 use protocol::{Micros, NodeId};
 use run_format::check::TEXT_MAX;
@@ -158,7 +158,9 @@ impl Player {
     pub(crate) fn failure(&self) -> Option<Failure> {
         if let Some(violation) = self.run.unexpected() {
             let invariant = Some(violation.invariant.name.to_owned());
-            return Some(Failure { invariant, ..self.failure_here(&violation.message) });
+            let is_stall =
+                liveness_names(self.world().config()).contains(&violation.invariant.name);
+            return Some(Failure { invariant, is_stall, ..self.failure_here(&violation.message) });
         }
         self.is_storm().then(|| self.captioned_failure(&self.traffic.explain(self.world())))
     }
@@ -196,6 +198,7 @@ impl Player {
             steps: world.steps(),
             faults: 0,
             is_shrunk: false,
+            is_stall: false,
             misstep: None,
             run,
         }

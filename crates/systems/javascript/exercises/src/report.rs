@@ -88,6 +88,8 @@ pub struct Failure {
     pub faults: usize,
     /// Whether shrinking has made the run smaller.
     pub is_shrunk: bool,
+    /// Whether the run has only failed to get somewhere: it missed a goal, or made no progress.
+    pub is_stall: bool,
     /// The step in which the state first went wrong. It is sought once the failure is final.
     pub misstep: Option<Misstep>,
     /// The run with its program. Its saved position is the failure.
@@ -151,6 +153,30 @@ impl Report {
     /// The first check that has failed, and its failure.
     pub fn first_failure(&self) -> Option<(&CheckReport, &Failure)> {
         self.checks.iter().find_map(|check| Some((check, check.status.failure()?)))
+    }
+
+    /// The index of the earliest check whose failure explains that of the check with this index.
+    /// The failure of that check follows from no other.
+    pub fn cause_of(&self, index: usize) -> Option<usize> {
+        let failure = self.checks[index].status.failure()?;
+        let earlier = &self.checks[..index];
+        let is_alike =
+            |check: &CheckReport| check.status.failure().is_some_and(|it| it.is_like(failure));
+        if let Some(alike) = earlier.iter().position(is_alike) {
+            return self.cause_of(alike).or(Some(alike));
+        }
+        // Code that is stuck at a known step in the simplest check is stuck in the others too.
+        let is_stuck = |check: &CheckReport| check.status.failure().is_some_and(|it| it.is_stall);
+        let is_known = earlier.first()?.status.failure()?.misstep.is_some();
+        let is_unexplained = failure.is_stall && failure.misstep.is_none();
+        (is_known && is_unexplained && earlier.iter().all(is_stuck)).then_some(0)
+    }
+
+    /// The indices of the checks whose failures [follow](Self::cause_of) from that of this one.
+    pub fn consequences_of(&self, index: usize) -> Vec<usize> {
+        (index + 1..self.checks.len())
+            .filter(|later| self.cause_of(*later) == Some(index))
+            .collect()
     }
 
     /// The number of runs that are done or no longer needed, and the number of all runs.
@@ -227,6 +253,20 @@ impl Status {
 }
 
 impl Failure {
+    /// Whether both lead to the same line with the same question, or else read the same.
+    fn is_like(&self, other: &Self) -> bool {
+        match (&self.misstep, &other.misstep) {
+            (Some(one), Some(other))
+                if let (Some(line), Some(other_line)) = (&one.suspect, &other.suspect) =>
+            {
+                (&line.file, line.line, &one.question)
+                    == (&other_line.file, other_line.line, &other.question)
+            }
+            (None, Some(_)) => false,
+            _ => self.explanation == other.explanation,
+        }
+    }
+
     fn summary(&self) -> String {
         let Some(seed) = self.seed else { return format!("fails {}", at_time(self.at_us)) };
         let seed = match setting(&self.run, SERVERS_KEY) {

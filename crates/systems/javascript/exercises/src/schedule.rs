@@ -106,7 +106,7 @@ impl Schedule {
                 return Some(condition_failure(player, condition, explanation));
             }
             if let Some(explanation) = self.refused_goal(player).filter(|_| !player.has_failed()) {
-                return Some(player.captioned_failure(explanation));
+                return Some(stall(player.captioned_failure(explanation)));
             }
             self.schedule_due(player);
         }
@@ -145,11 +145,8 @@ impl Schedule {
         for (index, rule) in self.actions.iter().enumerate() {
             let Some(reason) = missed(player, index, rule, wait) else { continue };
             if let Some(explanation) = &rule.otherwise {
-                return Verdict::Failed(replayable(condition_failure(
-                    player,
-                    &rule.condition,
-                    explanation,
-                )));
+                let failure = condition_failure(player, &rule.condition, explanation);
+                return Verdict::Failed(replayable(stall(failure)));
             }
             first_reason.get_or_insert(reason);
             if player.run.actions()[index].is_open() {
@@ -163,7 +160,9 @@ impl Schedule {
             }
             Some((reason, advice)) => {
                 let explanation = format!("The check cannot finish: it {reason}. {advice}");
-                Verdict::Unfinished(replayable(player.captioned_failure(explanation.trim_end())))
+                Verdict::Unfinished(replayable(stall(
+                    player.captioned_failure(explanation.trim_end()),
+                )))
             }
         }
     }
@@ -172,6 +171,10 @@ impl Schedule {
 /// The failure of a run that has missed a goal, or reached a forbidden state.
 fn condition_failure(player: &Player, condition: &str, explanation: &str) -> Failure {
     Failure { condition: Some(condition.to_owned()), ..player.captioned_failure(explanation) }
+}
+
+fn stall(failure: Failure) -> Failure {
+    Failure { is_stall: true, ..failure }
 }
 
 /// Why an action has not happened, unless it has: what the check does, and advice that may be empty.

@@ -1,5 +1,6 @@
 //! The built-in exercises: solutions pass their checks, and starters and mistakes fail them.
 
+mod beginners;
 mod blame;
 mod mistakes;
 mod mutants;

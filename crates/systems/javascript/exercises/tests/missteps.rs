@@ -121,7 +121,7 @@ fn correct_programs_break_no_rule() {
         let mut run = step.run_with(&step.program(&code));
         for seed in 1..=test_tier::pick(1, 20) {
             run.seed = seed;
-            assert_eq!(Misstep::find(&run, 400), None, "{}, seed {seed}", step.key);
+            assert_eq!(Misstep::find(&run, 400, &step.starter), None, "{}, seed {seed}", step.key);
         }
     }
 }

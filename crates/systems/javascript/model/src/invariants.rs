@@ -88,7 +88,7 @@ fn added_names(more: Demands, fewer: Demands) -> Vec<&'static str> {
 }
 
 /// The names of the workload's invariants that demand progress.
-fn liveness_names(config: &Config) -> Vec<&'static str> {
+pub fn liveness_names(config: &Config) -> Vec<&'static str> {
     let demands = Demands::of(config);
     added_names(
         Demands { progress: Progress::Healed, ..demands },

@@ -31,13 +31,13 @@ pub use clients::WITH_VALUES;
 pub use conditions::condition_keys;
 pub use failure::{NO_ERRORS, ends_without_verdict, has_no_verdict};
 pub use invariants::{
-    COMPLETE_REPORT, Progress, ProgressWatch, ReportedKeys, invariant_names, recovery_us,
-    required_keys,
+    COMPLETE_REPORT, Progress, ProgressWatch, ReportedKeys, invariant_names, liveness_names,
+    recovery_us, required_keys,
 };
 pub use javascript::Log;
 pub use javascript::problem::files as problem_files;
 pub use javascript::{
-    Json, Location, Message, Node, Note, Report, ServerNote, Verdict, Workload, essence,
+    Json, Location, Message, Node, Note, Report, ServerNote, Values, Verdict, Workload, essence,
     install_engine, printable,
 };
 pub use maelstrom::{has_maelstrom_rules, has_services, initialising_until_us, with_program};

@@ -49,7 +49,8 @@ impl<S: Store> State<S> {
         self.inquiry.take_if(is_over);
         if let Some(steps) = failure.filter(|_| self.inquiry.is_none() && pane.run.edited.is_none())
         {
-            let find = || Misstep::find(&pane.run.save(OpensAt::Start), steps);
+            let starter = self.place.as_ref().map_or("", |place| &place.step().starter);
+            let find = || Misstep::find(&pane.run.save(OpensAt::Start), steps, starter);
             let misstep = (steps <= STEPS_MAX).then(find).flatten();
             self.begin_inquiry(Inquiry { run: pane.run.saved.clone(), steps, misstep });
         }

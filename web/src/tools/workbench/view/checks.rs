@@ -146,14 +146,33 @@ fn next(place: &Place, intent: &Callback<Intent>) -> Html {
     }
 }
 
-/// The failures come first, because the list may be longer than its room.
+/// The failures come first, because the list may be longer than its room. Those that follow from
+/// an earlier one are folded below it.
 fn rows(checks: &Checks, misstep: Option<&Html>, intent: &Callback<Intent>) -> Html {
-    let has_failed = |(_, it): &(usize, &CheckReport)| it.status.failure().is_some();
-    let all = || checks.report.checks.iter().enumerate();
-    let ordered = all().filter(has_failed).chain(all().filter(|it| !has_failed(it)));
-    html! {
-        <ul>{ for ordered.map(|(index, check)| row(index, check, checks, misstep, intent)) }</ul>
+    let report = &checks.report;
+    let row = |index: usize| row(index, &report.checks[index], checks, misstep, intent);
+    let (failed, others): (Vec<_>, Vec<_>) =
+        (0..report.checks.len()).partition(|at| report.checks[*at].status.failure().is_some());
+    let mut items = Vec::new();
+    for index in failed.into_iter().filter(|index| report.cause_of(*index).is_none()) {
+        items.push(row(index));
+        let later = report.consequences_of(index);
+        let summary = match later.len() {
+            0 => continue,
+            1 => "1 more failure follows from it".to_owned(),
+            count => format!("{count} more failures follow from it"),
+        };
+        items.push(html! {
+            <li key={format!("after {index}")} class="later-failures">
+                <details>
+                    <summary>{ summary }</summary>
+                    <ul>{ for later.into_iter().map(row) }</ul>
+                </details>
+            </li>
+        });
     }
+    items.extend(others.into_iter().map(row));
+    html! { <ul>{ for items.into_iter() }</ul> }
 }
 
 fn row(

@@ -3,22 +3,13 @@
 //! The engine tells only which line sent a message. The rest is a guess from the names and the
 //! indentation in the text, and is marked as one.
 
-use std::collections::{BTreeSet, VecDeque};
-use std::ops::Range;
-
-use javascript_model::{Location, printable};
-use run_format::Program;
+use javascript_model::{Location, Message, printable};
 use serde::{Deserialize, Serialize};
 
 use super::Clue;
+use super::source::{Line, Source, Span, words};
 use super::turns::Input;
 
-/// Words that look like the name of a method when they begin a line.
-const KEYWORDS: [&str; 7] = ["if", "for", "while", "switch", "catch", "function", "return"];
-/// The most lines of a branch that only passes its message on to a function.
-const DELEGATION_LINES: usize = 3;
-/// Longer lines are minified code, in which a guess would mean nothing.
-const LINE_BYTES_MAX: usize = 400;
 const NAME_MAX: usize = 60;
 
 /// The line behind a misstep, and how the code got there.
@@ -49,198 +40,173 @@ pub struct Block {
     pub last: u32,
 }
 
-/// A line that has code.
-struct Line<'a> {
-    file: &'a str,
-    number: u32,
-    indent: usize,
-    /// Without its indentation and its comment.
-    code: &'a str,
+/// The index of a line, and the calls that lead to it from a handler.
+struct Trace<'a> {
+    path: Vec<Span<'a>>,
+    index: usize,
 }
 
-/// A named range of the indices of lines.
-#[derive(Clone)]
-struct Span<'a> {
-    name: &'a str,
-    lines: Range<usize>,
-}
-
-/// The lines of all files, and the functions among them.
-struct Source<'a> {
-    lines: Vec<Line<'a>>,
-    functions: Vec<Span<'a>>,
-}
-
-pub(super) fn suspect(program: &Program, input: &Input, clue: &Clue) -> Option<Suspect> {
-    let source = Source::new(program);
-    let (entry, subject) = match input {
-        Input::Start => ("onStart", "the start"),
-        Input::Timer(name) => ("onTimer", *name),
-        Input::Message { message, sent_in: None, .. } => ("onRequest", message.kind()),
-        Input::Message { message, .. } => ("onMessage", message.kind()),
+pub(super) fn suspect(source: &Source<'_>, input: &Input, clue: &Clue) -> Option<Suspect> {
+    let handler = source.handler(input);
+    let find = |is_it: &dyn Fn(&Line<'_>) -> bool| {
+        let mut starts = handler.iter().chain(source.function(input.entry()));
+        starts.find_map(|start| search(source, start, is_it))
     };
-    let handler = source.handler(entry, subject);
-    let mut starts = handler.iter().chain(source.function(entry));
-    let sent = match clue {
-        Clue::Sent(message) => message.location().map(|location| (message.kind(), location)),
-        Clue::Changed(_) | Clue::SetTimer => None,
+    let change = |key: &str| {
+        let trace = find(&|line| changes(line.code, key))?;
+        Some(guess(source, &trace, format!("changes {key}")))
     };
-    if let Some((kind, Location { file, line })) = sent {
-        let is_it = |it: &Line<'_>| it.file == file && it.number == *line;
-        let found = starts.find_map(|start| source.search(start, &is_it)).map(|(path, _)| path);
-        let path = source.blocks(&found.unwrap_or_else(|| handler.iter().cloned().collect()));
-        let effect = format!("sends {kind}");
-        return Some(Suspect { file: file.clone(), line: *line, effect, is_guess: false, path });
-    }
-    let mut find = |is_it: &dyn Fn(&Line<'_>) -> bool, effect: String| {
-        let (path, index) = starts.find_map(|start| source.search(start, is_it))?;
-        Some((path, index, effect))
-    };
-    let change = match clue {
-        Clue::Changed(key) => find(&|line| changes(line.code, key), format!("changes {key}")),
-        Clue::SetTimer => {
-            let sets =
-                |line: &Line<'_>| line.code.contains("setTimer(") && line.code.contains(subject);
-            find(&sets, "sets the timer".to_owned())
-        }
-        Clue::Sent(_) => None,
-    };
-    let whole = |it: &Span<'_>| (it.lines.start, format!("handles {subject}"));
-    let (path, index, effect) = change.or_else(|| {
-        let (index, effect) = whole(handler.as_ref()?);
-        Some((handler.iter().cloned().collect(), index, effect))
-    })?;
-    let Line { file, number, .. } = source.lines[index];
-    let path = source.blocks(&path);
-    Some(Suspect { file: file.to_owned(), line: number, effect, is_guess: true, path })
-}
-
-impl<'a> Source<'a> {
-    fn new(program: &'a Program) -> Self {
-        let mut lines = Vec::new();
-        for file in &program.files {
-            for (text, number) in file.text.lines().zip(1..) {
-                let code = text.split("//").next().unwrap_or_default().trim();
-                let is_comment = code.starts_with("/*") || code.starts_with('*');
-                if !(code.is_empty() || is_comment || LINE_BYTES_MAX < code.len()) {
-                    let indent = text.len() - text.trim_start().len();
-                    lines.push(Line { file: &file.name, number, indent, code });
-                }
+    let subject = input.subject();
+    let found = match clue {
+        Clue::Sent(message) => {
+            if let Some(location) = message.location() {
+                let is_it = |it: &Line<'_>| it.file == location.file && it.number == location.line;
+                return Some(sender(source, message, location, find(&is_it), handler));
             }
+            None
         }
-        let function = |index: usize| {
-            Some(Span { name: defined_name(lines[index].code)?, lines: block(&lines, index) })
-        };
-        let functions = (0..lines.len()).filter_map(function).collect();
-        Self { lines, functions }
-    }
-
-    fn function(&self, name: &str) -> Option<&Span<'a>> {
-        self.functions.iter().find(|it| it.name == name)
-    }
-
-    /// The code for a type of message or the name of a timer, given the function that gets them all.
-    fn handler(&self, entry: &'a str, subject: &str) -> Option<Span<'a>> {
-        let function = self.function(entry);
-        let inside = function.map(|it| it.lines.clone()).unwrap_or_default();
-        // A table of handlers is often outside. Requests and timers share names with other things.
-        let outside = if function.is_none() || entry == "onMessage" { self.lines.len() } else { 0 };
-        let select = |index: usize| Some((index, after_selector(self.lines[index].code, subject)?));
-        let Some((index, rest)) = inside.chain(0..outside).find_map(select) else {
-            return function.cloned();
-        };
-        let lines = block(&self.lines, index);
-        let body = self.lines[lines.start + 1..lines.end].iter().map(|it| it.code);
-        let mut names = std::iter::once(rest).chain(body).flat_map(words);
-        let delegate = names.find_map(|(_, name)| self.function(name));
-        let is_delegation = lines.len() <= DELEGATION_LINES && entry != "onTimer";
-        let enclosing = self.functions.iter().rfind(|it| it.lines.contains(&index));
-        let branch = || Span { name: enclosing.map_or("the handler", |it| it.name), lines };
-        Some(delegate.filter(|_| is_delegation).cloned().unwrap_or_else(branch))
-    }
-
-    /// The index of the nearest such line that `start` can reach, and the calls that lead to it.
-    fn search(
-        &self,
-        start: &Span<'a>,
-        is_it: &dyn Fn(&Line<'_>) -> bool,
-    ) -> Option<(Vec<Span<'a>>, usize)> {
-        let mut seen = BTreeSet::new();
-        let mut paths = VecDeque::from([vec![start.clone()]]);
-        while let Some(path) = paths.pop_front() {
-            let lines = path.last()?.lines.clone();
-            if let Some(index) = lines.clone().find(|index| is_it(&self.lines[*index])) {
-                return Some((path, index));
-            }
-            let names = self.lines[lines].iter().flat_map(|line| words(line.code));
-            for (_, name) in names.filter(|(_, name)| seen.insert(*name)) {
-                paths.extend(
-                    self.function(name).map(|it| [&path[..], std::slice::from_ref(it)].concat()),
-                );
-            }
+        Clue::Changed(key) => change(key),
+        Clue::Unsaved(key) => {
+            careless_writer(source, handler.as_ref()?, key).or_else(|| change(key))
         }
-        None
-    }
-
-    fn blocks(&self, path: &[Span<'_>]) -> Vec<Block> {
-        let block = |Span { name, lines }: &Span<'_>| Block {
-            name: printable(name, NAME_MAX),
-            file: self.lines[lines.start].file.to_owned(),
-            first: self.lines[lines.start].number,
-            last: self.lines[lines.end - 1].number,
-        };
-        path.iter().map(block).collect()
-    }
-}
-
-/// The line with this index, the deeper ones after it, and the line that only closes them.
-fn block(lines: &[Line<'_>], index: usize) -> Range<usize> {
-    let first = &lines[index];
-    let rest = lines[index + 1..].iter().take_while(|it| it.file == first.file);
-    let is_inside = |it: &&Line<'_>| first.indent < it.indent || it.code == "{";
-    let end = index + 1 + rest.take_while(is_inside).count();
-    let closes = |it: &Line<'_>| it.indent == first.indent && words(it.code).next().is_none();
-    index..end + usize::from(index + 1 < end && lines.get(end).is_some_and(closes))
-}
-
-/// The names and numbers in a line, each with its offset.
-fn words(code: &str) -> impl Iterator<Item = (usize, &str)> {
-    let is_in_word = |it: char| it.is_alphanumeric() || matches!(it, '_' | '$');
-    let words = code.split(move |it| !is_in_word(it)).filter(|word| !word.is_empty());
-    words.map(move |word| (word.as_ptr().addr() - code.as_ptr().addr(), word))
-}
-
-/// The name of the function that begins in a line.
-fn defined_name(code: &str) -> Option<&str> {
-    let is_prefix = |word: &str| {
-        matches!(word, "export" | "async" | "static" | "function" | "const" | "let" | "var")
+        Clue::SetTimer => find(&|it| it.code.contains("setTimer(") && it.code.contains(subject))
+            .map(|trace| guess(source, &trace, "sets the timer".to_owned())),
+        Clue::Read(index, field) => {
+            let path = source.paths(handler.as_ref()?).find(|path| has_line(path, *index));
+            let trace = Trace { path: path.unwrap_or_default(), index: *index };
+            Some(at_line(source, &trace, format!("reads {field}")))
+        }
+        Clue::NoChange(key) => {
+            let is_it = |line: &Line<'_>| changes(line.code, key);
+            Some(omission(source, handler.as_ref()?, subject, &is_it, &format!("change {key}")))
+        }
+        Clue::NoNextStep => Some(next_step(source, handler.as_ref()?, subject)),
+        Clue::NoEffect => Some(unfinished(source, handler.as_ref()?, subject)),
+        // The branch itself should reply, even if it only calls a function.
+        Clue::NoAnswer => source.selector(input).and_then(|(index, _)| {
+            let trace = Trace { path: vec![source.enclosing(index)?.clone()], index };
+            Some(at_line(source, &trace, format!("handles {subject}")))
+        }),
     };
-    let (offset, name) = words(code).find(|(_, word)| !is_prefix(word))?;
-    let (before, after) = (&code[..offset], code[offset + name.len()..].trim_start());
-    let is_function = if let Some(value) = after.strip_prefix(['=', ':']).map(str::trim_start) {
-        let head = value.split_once("=>").map(|(head, _)| head);
-        value.starts_with("function") || head.is_some_and(|it| !it.contains('.'))
-    } else {
-        let is_method = after.ends_with(") {") && !after.contains("function");
-        after.starts_with('(') && (before.contains("function") || is_method)
-    };
-    let starts_line = before.chars().all(|it| it.is_alphabetic() || it == ' ');
-    (is_function && starts_line && !KEYWORDS.contains(&name)).then_some(name)
+    found.or_else(|| Some(whole(source, vec![handler?], subject)))
 }
 
-/// The rest of a line that selects code by this name: in a comparison, a `case`, a table of
-/// handlers, or a call such as `node.on("read", …)`.
-fn after_selector<'c>(code: &'c str, name: &str) -> Option<&'c str> {
-    const QUOTES: [char; 3] = ['"', '\'', '`'];
-    words(code).filter(|(_, word)| *word == name).find_map(|(offset, _)| {
-        let before = code[..offset].trim_end_matches(QUOTES).trim_end();
-        let after = code[offset + name.len()..].trim_start_matches(QUOTES);
-        let is_compared = before.ends_with("==") && !before.ends_with("!==");
-        let is_registered = ["case", ".on(", ".handle("].iter().any(|it| before.ends_with(it));
-        let is_key = after.starts_with(':') && (before.is_empty() || before.ends_with(['{', ',']));
-        let is_method = defined_name(code) == Some(name);
-        (is_compared || is_registered || is_key || is_method).then_some(after)
+/// The nearest such line that `start` can reach. Within a function, the student's lines come first.
+fn search<'a>(
+    source: &Source<'a>,
+    start: &Span<'a>,
+    is_it: &dyn Fn(&Line<'_>) -> bool,
+) -> Option<Trace<'a>> {
+    let is_starters = |at: &usize| !source.is_changed(&Span { name: "", lines: *at..at + 1 });
+    source.paths(start).find_map(|path| {
+        let matching = path.last()?.lines.clone().filter(|index| is_it(&source.lines[*index]));
+        Some(Trace { index: matching.min_by_key(is_starters)?, path })
     })
+}
+
+/// The starter's function that writes to the disk, if the student has taken a key out of it.
+fn careless_writer<'a>(source: &Source<'a>, start: &Span<'a>, key: &str) -> Option<Suspect> {
+    let trace = search(source, start, &|line| line.code.contains("disk.write("))?;
+    let writer = trace.path.last()?;
+    let has_key = |index: usize| words(source.lines[index].code).any(|(_, word)| word == key);
+    let was_there = source.starter_defines(writer.name) && source.starter_quotes(key);
+    let is_gone = source.is_changed(writer) && !writer.lines.clone().any(has_key);
+    (was_there && is_gone).then(|| at_line(source, &trace, format!("should also save {key}")))
+}
+
+fn has_line(path: &[Span<'_>], index: usize) -> bool {
+    path.last().is_some_and(|span| span.lines.contains(&index))
+}
+
+/// The line that has sent a message, or the student's call that led to it.
+fn sender<'a>(
+    source: &Source<'a>,
+    message: &Message,
+    location: &Location,
+    trace: Option<Trace<'a>>,
+    handler: Option<Span<'a>>,
+) -> Suspect {
+    let effect = format!("sends {}", message.kind());
+    if let Some(call) = trace.as_ref().and_then(|it| own_call(source, it, &effect, message.kind()))
+    {
+        return call;
+    }
+    let path = trace.map_or_else(|| handler.into_iter().collect(), |trace| trace.path);
+    let Location { file, line } = location.clone();
+    Suspect { file, line, effect, is_guess: false, path: blocks(source, &path) }
+}
+
+/// The line of a trace, or the student's call that leads to it.
+fn guess(source: &Source<'_>, trace: &Trace<'_>, effect: String) -> Suspect {
+    own_call(source, trace, &effect, "").unwrap_or_else(|| at_line(source, trace, effect))
+}
+
+/// If a trace ends in the starter's code, the call in the innermost function that the student has
+/// changed. Of several calls, it is the one that has the word `detail`.
+fn own_call(source: &Source<'_>, trace: &Trace<'_>, effect: &str, detail: &str) -> Option<Suspect> {
+    let depth = trace.path.iter().rposition(|span| source.is_changed(span))?;
+    let callee = trace.path.get(depth + 1)?.name;
+    let has_word =
+        |index: usize, word: &str| words(source.lines[index].code).any(|it| it.1 == word);
+    let mut calls = trace.path[depth].lines.clone().filter(|index| has_word(*index, callee));
+    let detailed =
+        calls.clone().find(|call| source.statement(*call).any(|at| has_word(at, detail)));
+    let call = Trace { path: trace.path[..=depth].to_vec(), index: detailed.or(calls.next())? };
+    Some(at_line(source, &call, format!("{effect} through {}", printable(callee, NAME_MAX))))
+}
+
+/// The line that should have ended a wait for replies: it answers the client, or begins a phase.
+fn next_step<'a>(source: &Source<'a>, handler: &Span<'a>, subject: &str) -> Suspect {
+    let replies = |line: &Line<'_>| line.code.contains(".reply(");
+    if search(source, handler, &replies).is_some() {
+        return omission(source, handler, subject, &replies, "answer the client");
+    }
+    omission(source, handler, subject, &|line| line.code.contains(".send("), "send a message")
+}
+
+/// The student's line that should have run, or else the code that lacks one.
+fn omission<'a>(
+    source: &Source<'a>,
+    handler: &Span<'a>,
+    subject: &str,
+    is_it: &dyn Fn(&Line<'_>) -> bool,
+    duty: &str,
+) -> Suspect {
+    match search(source, handler, is_it) {
+        Some(trace) if trace.path.iter().any(|span| source.is_changed(span)) => {
+            guess(source, &trace, format!("should {duty}"))
+        }
+        Some(_) | None => unfinished(source, handler, subject),
+    }
+}
+
+/// The nearest function that the student has changed or has yet to write, or else the handler.
+fn unfinished<'a>(source: &Source<'a>, handler: &Span<'a>, subject: &str) -> Suspect {
+    let is_open = |span: &Span<'_>| source.is_changed(span) || source.is_empty(span);
+    let path = source.paths(handler).find(|path| path.last().is_some_and(is_open));
+    whole(source, path.unwrap_or_else(|| vec![handler.clone()]), subject)
+}
+
+/// The first line of the function at the end of a path.
+fn whole(source: &Source<'_>, path: Vec<Span<'_>>, subject: &str) -> Suspect {
+    let index = path.last().expect("a path begins with its handler").lines.start;
+    at_line(source, &Trace { path, index }, format!("handles {subject}"))
+}
+
+fn at_line(source: &Source<'_>, trace: &Trace<'_>, effect: String) -> Suspect {
+    let Line { file, number, .. } = source.lines[trace.index];
+    let path = blocks(source, &trace.path);
+    Suspect { file: file.to_owned(), line: number, effect, is_guess: true, path }
+}
+
+fn blocks(source: &Source<'_>, path: &[Span<'_>]) -> Vec<Block> {
+    let block = |Span { name, lines }: &Span<'_>| Block {
+        name: printable(name, NAME_MAX),
+        file: source.lines[lines.start].file.to_owned(),
+        first: source.lines[lines.start].number,
+        last: source.lines[lines.end - 1].number,
+    };
+    path.iter().map(block).collect()
 }
 
 /// Whether a line appears to change the variable behind a key of the report.
@@ -265,16 +231,22 @@ fn changes(code: &str, key: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use javascript_model::Message;
     use protocol::NodeId;
+    use run_format::Program;
 
     use super::*;
 
     /// The path and the line for a `Vote` that changes `votedFor`.
     fn guess(code: &str) -> Option<(String, u32)> {
+        guess_with_starter(code, "")
+    }
+
+    fn guess_with_starter(code: &str, starter: &str) -> Option<(String, u32)> {
         let message = Message::new(r#"{"type":"Vote"}"#);
         let input = Input::Message { from: NodeId(0), message, sent_in: Some(0) };
-        let suspect = suspect(&Program::new(code), &input, &Clue::Changed("votedFor"))?;
+        let program = Program::new(code);
+        let suspect =
+            suspect(&Source::new(Some(&program), starter), &input, &Clue::Changed("votedFor"))?;
         assert!(suspect.is_guess);
         let path = suspect.path.iter().map(|it| format!("{} {}-{}", it.name, it.first, it.last));
         Some((path.collect::<Vec<_>>().join(", "), suspect.line))
@@ -300,6 +272,21 @@ mod tests {
                     } else if (m.type == 'Vote') {\n      if (this.votedFor === 1) return;\n      \
                     this.votedFor = 2;\n    }\n  }\n}";
         assert_eq!(guess(code), Some(("onMessage 5-8".to_owned(), 7)));
+    }
+
+    #[test]
+    fn marks_the_innermost_changed_function() {
+        let starter = "function onMessage() {\n  a();\n}\nfunction a() {\n  // TODO\n}\n\
+                       function b(id) {\n  votedFor = id;\n}";
+        let code = starter.replace("// TODO", "b(1);");
+        let in_a = Some(("onMessage 1-3, a 4-6".to_owned(), 5));
+        assert_eq!(guess_with_starter(&code, starter), in_a);
+        assert_eq!(guess_with_starter(&code.replace(" = id;", "=id // Mine"), starter), in_a);
+
+        let in_b = Some(("onMessage 1-3, a 4-6, b 7-9".to_owned(), 8));
+        assert_eq!(guess_with_starter(&code.replace("= id", "= 2"), starter), in_b);
+        // In “find the bug”, the starter is all there is.
+        assert_eq!(guess_with_starter(&code, &code), in_b);
     }
 
     #[test]

@@ -111,6 +111,47 @@ fn leads_without_majority(turns: &Turns, index: usize) -> Option<Finding> {
     Some(Finding { turn: index, mistake, question, clue: Clue::Changed("role") })
 }
 
+/// The votes of a majority have reached a candidate, which never leads that term.
+pub(super) fn stays_candidate(turns: &Turns, index: usize) -> Option<Finding> {
+    let turn = Some(&turns.all[index]).filter(|turn| turn.after.is_candidate())?;
+    let term = turn.after.term()?;
+    let voter = |turn: &Turn| {
+        let (reply, sender) = turns.received(turn)?;
+        let vote = sender.vote.filter(|vote| vote.is_certain && reply.is_reply())?;
+        ((vote.candidate, vote.term) == (turn.server, term)).then_some(vote.voter)
+    };
+    let mut voters: NodeSet = [turn.server, voter(turn)?].into_iter().collect();
+    let campaign = turns.earlier(index).map(|(_, earlier)| earlier);
+    for earlier in campaign.take_while(|it| it.before.term() == Some(term)) {
+        voters = voters.union(voter(earlier).into_iter().collect());
+    }
+    let leads = |it: &Turn| {
+        it.server == turn.server && it.after.is_leader() && it.after.term() == Some(term)
+    };
+    if voters.count() < turns.majority() as u64 || turns.all[index..].iter().any(leads) {
+        return None;
+    }
+    let (server, count, servers) = (turns.name(turn.server), voters.count(), turns.servers.len());
+    let mistake = format!("{server} had {count} of {servers} votes, but stayed a candidate.");
+    let question = "How does the code count the votes, including the candidate's own, and what does it compare them with?";
+    Some(Finding { turn: index, mistake, question, clue: Clue::NoChange("role") })
+}
+
+/// The run ends as a server enters a term, and keeps the leader of an earlier one.
+pub(super) fn keeps_old_leader(turns: &Turns) -> Option<Finding> {
+    let turn = turns.all.last().filter(|turn| !turn.changes("leader"))?;
+    let (old, term, leader) = (turn.before.term()?, turn.after.term()?, turn.after.leader()?);
+    let leads = |other: &Turn| other.after.is_leader() && other.after.term() == Some(term);
+    if term <= old || turns.all.iter().any(leads) {
+        return None;
+    }
+    let server = turns.name(turn.server);
+    let mistake = format!("{server} entered term {term}, but kept {leader} as its leader.");
+    let question =
+        "Who leads a term that has only just begun, and what should `leader` be until then?";
+    Some(Finding { turn: turns.all.len() - 1, mistake, question, clue: Clue::Changed("term") })
+}
+
 /// The run ends without a leader, because two candidates keep timing out together.
 pub(super) fn splits_every_vote(turns: &Turns) -> Option<Finding> {
     let index = turns.all.iter().rposition(is_campaign)?;

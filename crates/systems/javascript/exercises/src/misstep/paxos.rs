@@ -7,8 +7,8 @@ use std::fmt;
 use javascript_model::{Json, Message, Report};
 use protocol::NodeId;
 
-use super::turns::{Input, Turn, Turns, field};
-use super::{Clue, Finding, Rule};
+use super::turns::{Turn, Turns, field, is_refusal};
+use super::{Clue, Finding, Rule, restart};
 
 pub(super) const RULES: &[Rule] = &[
     accepts_out_of_turn,
@@ -22,19 +22,17 @@ pub(super) const RULES: &[Rule] = &[
 pub(super) const UNREADABLE: &str = "The mistake is probably in an earlier step. Synod can look for it if the message that asks to accept has the fields `ballot`, a number or a pair [round, server], and `value`.";
 
 const PROMISE: &str = "What has an acceptor promised once it answers a ballot, and where does the code record and test that?";
-/// Parts of the type of a reply that says no.
-const REFUSALS: [&str; 7] = ["nack", "reject", "refus", "den", "fail", "err", "preempt"];
 
 /// A whole number, or a round with the number or the name of a server to break ties.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-struct Ballot {
+pub(super) struct Ballot {
     round: u64,
     server_number: Option<u64>,
     /// As it is written. That orders the names of servers.
-    json: Json,
+    pub(super) json: Json,
 }
 
-type Proposal = (Ballot, Json);
+pub(super) type Proposal = (Ballot, Json);
 
 impl Ballot {
     fn new(json: Json) -> Option<Self> {
@@ -45,7 +43,11 @@ impl Ballot {
         Some(Self { round, server_number, json })
     }
 
-    fn promised(report: &Report) -> Option<Self> {
+    pub(super) fn of(message: &Message) -> Option<Self> {
+        Self::new(field(message, &["ballot", "n"])?)
+    }
+
+    pub(super) fn promised(report: &Report) -> Option<Self> {
         Self::new(Json::new(&report.get("promised")?.to_json()))
     }
 }
@@ -57,22 +59,17 @@ impl fmt::Display for Ballot {
 }
 
 /// The ballot and the value of a message that has both, and is no reply.
-fn proposal(message: &Message) -> Option<Proposal> {
+pub(super) fn proposal(message: &Message) -> Option<Proposal> {
     if message.is_reply() {
         return None;
     }
-    let ballot = Ballot::new(field(message, &["ballot", "n"])?)?;
-    Some((ballot, field(message, &["value", "v"])?))
-}
-
-fn received(turn: &Turn) -> Option<&Message> {
-    if let Input::Message { message, .. } = &turn.input { Some(message) } else { None }
+    Some((Ballot::of(message)?, field(message, &["value", "v"])?))
 }
 
 /// The types of the messages that ask to accept. A Prepare or a Decided may have a value too.
 fn accept_types(turns: &Turns) -> BTreeSet<&'static str> {
     let accept_type = |turn: &Turn| {
-        let message = received(turn)?;
+        let message = turn.message()?;
         let is_accept = turn.changes("accepted") || message.kind().eq_ignore_ascii_case("accept");
         (is_accept && proposal(message).is_some()).then(|| message.kind())
     };
@@ -84,13 +81,19 @@ pub(super) fn is_readable(turns: &Turns) -> bool {
     !accept_types(turns).is_empty()
 }
 
-/// Whether a turn has sent a reply that is not plainly a refusal.
-fn may_confirm(turn: &Turn) -> bool {
-    turn.sent.iter().any(|message| {
-        let kind = message.kind().to_lowercase();
-        let is_refusal = message.is_negative() || REFUSALS.iter().any(|word| kind.contains(word));
-        message.is_reply() && !is_refusal
-    })
+/// The reply of a turn, unless that is plainly a refusal.
+pub(super) fn confirmation(turn: &Turn) -> Option<&Message> {
+    turn.sent.iter().find(|message| message.is_reply() && !is_refusal(message))
+}
+
+/// Whether an acceptor had to refuse the message of a turn, because of its promise.
+pub(super) fn is_outdated(turn: &Turn) -> bool {
+    let Some(message) = turn.message() else { return false };
+    match (Ballot::of(message), Ballot::promised(&turn.before)) {
+        (Some(ballot), Some(promised)) if proposal(message).is_some() => ballot < promised,
+        (Some(ballot), Some(promised)) => !message.is_reply() && ballot <= promised,
+        _ => false,
+    }
 }
 
 /// The acceptors of each proposal up to the turn with this index, if `accepts` tells them.
@@ -102,7 +105,7 @@ fn acceptors(
     let types = accept_types(turns);
     let mut acceptors = BTreeMap::<_, BTreeSet<_>>::new();
     for turn in turns.all[..=index].iter().filter(|turn| accepts(turn)) {
-        let message = received(turn).filter(|message| types.contains(message.kind()));
+        let message = turn.message().filter(|message| types.contains(message.kind()));
         if let Some(proposal) = message.and_then(proposal) {
             acceptors.entry(proposal).or_default().insert(turn.server);
         }
@@ -112,7 +115,7 @@ fn acceptors(
 
 fn accepts_out_of_turn(turns: &Turns, index: usize) -> Option<Finding> {
     let turn = Some(&turns.all[index]).filter(|turn| turn.changes("accepted"))?;
-    let (ballot, _) = proposal(received(turn)?)?;
+    let (ballot, _) = proposal(turn.message()?)?;
     let (before, after) = (Ballot::promised(&turn.before)?, Ballot::promised(&turn.after)?);
     let objection = if ballot < before {
         format!("although it had promised ballot {before}")
@@ -157,7 +160,7 @@ fn forgets_acceptance(turns: &Turns, index: usize) -> Option<Finding> {
 fn proposes_other_value(turns: &Turns, index: usize) -> Option<Finding> {
     let turn = &turns.all[index];
     // An acceptor may tell the learners what it has accepted.
-    if received(turn).and_then(proposal).is_some() {
+    if turn.message().and_then(proposal).is_some() {
         return None;
     }
     let (message, (ballot, value)) =
@@ -171,6 +174,11 @@ fn proposes_other_value(turns: &Turns, index: usize) -> Option<Finding> {
     };
     let acceptors = acceptors(turns, index, |turn| turn.changes("accepted"));
     let ((earlier, other), _) = acceptors.into_iter().find(contradicts)?;
+    if earlier == ballot
+        && let Some(finding) = reuses_ballot(turns, index, &ballot, &other)
+    {
+        return Some(finding);
+    }
     let objection = match earlier == ballot {
         true => format!("that ballot already had the value {other}"),
         false => format!("a majority had accepted {other} in ballot {earlier}"),
@@ -181,11 +189,32 @@ fn proposes_other_value(turns: &Turns, index: usize) -> Option<Finding> {
     Some(Finding { turn: index, mistake, question, clue: Clue::Sent(message.clone()) })
 }
 
+/// The proposer of the turn with this index has used its ballot for the value `other` before a
+/// restart. The misstep is where it failed to save the ballot, or to read it back.
+fn reuses_ballot(turns: &Turns, index: usize, ballot: &Ballot, other: &Json) -> Option<Finding> {
+    let uses = |turn: &Turn| {
+        turn.sent.iter().any(|it| !it.is_reply() && Ballot::of(it).as_ref() == Some(ballot))
+    };
+    let (restart, _) = turns.earlier(index).find(|(_, turn)| turn.is_start())?;
+    let (first, turn) = turns.earlier(restart).filter(|(_, turn)| uses(turn)).last()?;
+    let mistake = format!(
+        "{} used ballot {ballot} for {other}, and after a restart used it again for another value.",
+        turns.name(turn.server)
+    );
+    if let Some(finding) = restart::ignores_disk(turns, first, restart, "round") {
+        return Some(Finding { mistake, ..finding });
+    }
+    let question =
+        "Is the round on disk before its ballot is sent, and is every later ballot higher?";
+    Some(Finding { turn: first, mistake, question, clue: Clue::Unsaved("round") })
+}
+
 fn decides_too_early(turns: &Turns, index: usize) -> Option<Finding> {
     let turn = Some(&turns.all[index]).filter(|turn| turn.before.decided().is_none())?;
     let value = turn.after.json("decided")?;
     // A server that has answered yes counts, whatever it reports.
-    let acceptors = acceptors(turns, index, |turn| turn.changes("accepted") || may_confirm(turn));
+    let acceptors =
+        acceptors(turns, index, |turn| turn.changes("accepted") || confirmation(turn).is_some());
     let of_value = acceptors.iter().filter(|((_, other), _)| other == value);
     // A proposer may accept its own proposal without a message.
     let count = |((ballot, _), servers): (&Proposal, &BTreeSet<NodeId>)| {

@@ -16,6 +16,10 @@ pub(super) const RULES: &[Rule] = &[
     commits_old_entry,
 ];
 
+/// The rules that only explain why an entry is never committed.
+pub(super) const STALL_RULES: &[Rule] =
+    &[refuses_matching_log, confirms_too_little, never_goes_back];
+
 /// The term of the entry with this index, from 1. It tells entries apart (§5.3).
 fn term_at(report: &Report, index: u64) -> Option<u64> {
     let position = usize::try_from(index.checked_sub(1)?).ok()?;
@@ -33,11 +37,9 @@ fn lacks(report: &Report, holder: &Report, index: u64) -> bool {
 }
 
 /// The index of the last entry that an `AppendEntries` vouches for.
-fn last_index(message: &Message) -> Option<u64> {
+pub(super) fn last_index(message: &Message) -> Option<u64> {
     let entries = field(message, &["entries"]).filter(Json::is_array)?;
-    field(message, &["prevLogIndex", "prevIndex"])?
-        .as_u64()?
-        .checked_add(entries.items().len() as u64)
+    previous_index(message)?.checked_add(entries.items().len() as u64)
 }
 
 /// The reply with which a turn reports success.
@@ -183,5 +185,89 @@ fn commits_old_entry(turns: &Turns, index: usize) -> Option<Finding> {
         let question =
             "Can a later leader still replace an entry of an earlier term that a majority has?";
         Finding { turn: index, mistake, question, clue: Clue::Changed("commitIndex") }
+    })
+}
+
+/// The index of the entry that must precede those of an `AppendEntries`.
+fn previous_index(message: &Message) -> Option<u64> {
+    field(message, &["prevLogIndex", "prevIndex"])?.as_u64()
+}
+
+fn refuses_matching_log(turns: &Turns, index: usize) -> Option<Finding> {
+    let turn = &turns.all[index];
+    let refusal = turn.sent.iter().find(|message| message.is_negative())?;
+    let (message, leader) = turns.received(turn)?;
+    let previous = previous_index(message).filter(|_| message.term() == turn.after.term())?;
+    let term = field(message, &["prevLogTerm", "prevTerm"])?.as_u64()?;
+    let reason = match previous {
+        0 => "its entries were the first of the log".to_owned(),
+        _ if term_at(&turn.before, previous) == Some(term) => {
+            format!("it had entry {previous} of term {term}")
+        }
+        _ => return None,
+    };
+    let (server, leader) = (turns.name(turn.server), turns.name(leader.server));
+    let mistake = format!("{server} refused {} from {leader}, although {reason}.", message.kind());
+    let question =
+        "Which entry does the follower compare with prevLogTerm, also if prevLogIndex is 0?";
+    Some(Finding { turn: index, mistake, question, clue: Clue::Sent(refusal.clone()) })
+}
+
+fn confirms_too_little(turns: &Turns, index: usize) -> Option<Finding> {
+    const NAMES: [&str; 3] = ["match", "matchIndex", "index"];
+    let turn = &turns.all[index];
+    let reply = confirmation(turn)?;
+    let last = last_index(turn.message()?)?;
+    let claimed = field(reply, &NAMES)?.as_u64().filter(|claimed| *claimed < last)?;
+    // With another number, the leader may be able to work out the rest.
+    let is_known = |name: &str| NAMES.contains(&name) || matches!(name, "term" | "round");
+    if reply.fields().iter().any(|(name, value)| !is_known(name) && value.as_u64().is_some()) {
+        return None;
+    }
+    let server = turns.name(turn.server);
+    let mistake =
+        format!("{server} had the entries up to {last}, but confirmed only up to index {claimed}.");
+    let question =
+        "Up to which index do the logs match once the entries of this message are stored?";
+    Some(Finding { turn: index, mistake, question, clue: Clue::Sent(reply.clone()) })
+}
+
+/// A follower refuses again and again, and its leader keeps trying from the same entry.
+fn never_goes_back(turns: &Turns, index: usize) -> Option<Finding> {
+    const REFUSALS: usize = 4;
+    let turn = Some(&turns.all[index]).filter(|turn| turn.after.is_leader())?;
+    let (refusal, follower) = turns.received(turn).filter(|(reply, _)| reply.is_negative())?;
+    let previous = previous_index(follower.message()?)?;
+    let later = turns.all[index..].iter().filter(|later| later.server == follower.server);
+    let tried: Vec<u64> = later.filter_map(|later| previous_index(later.message()?)).collect();
+    if tried.len() < REFUSALS || tried.iter().any(|other| *other < previous) {
+        return None;
+    }
+    let (server, follower) = (turns.name(turn.server), turns.name(follower.server));
+    let mistake = format!(
+        "{server} heard in {} that {follower} lacks entry {previous}, but never tried an earlier one.",
+        refusal.kind()
+    );
+    let question =
+        "What must a refusal do to nextIndex, and does the reply tell the leader enough for that?";
+    Some(Finding { turn: index, mistake, question, clue: Clue::NoEffect })
+}
+
+/// A follower is told of a commit and has the entry, but its commit index never gets there.
+pub(super) fn ignores_commit(turns: &Turns) -> Option<Finding> {
+    turns.all.iter().enumerate().find_map(|(index, turn)| {
+        let message = confirmation(turn).and(turn.message())?;
+        let told = field(message, &["leaderCommit"])?.as_u64()?.min(last_index(message)?);
+        let mut later = turns.all[index..].iter().filter(|later| later.server == turn.server);
+        if turn.after.commit_index()? >= told
+            || later.any(|it| it.after.commit_index() >= Some(told))
+        {
+            return None;
+        }
+        let server = turns.name(turn.server);
+        let mistake =
+            format!("{server} was told that entry {told} is committed, but did not commit it.");
+        let question = "What does a follower do with leaderCommit?";
+        Some(Finding { turn: index, mistake, question, clue: Clue::NoChange("commitIndex") })
     })
 }

@@ -24,6 +24,9 @@ fn forgets(turns: &Turns, index: usize) -> Option<Finding> {
         (kept < heard).then(|| (life[kept + 1], key))
     };
     let (turn, key) = DURABLE.into_iter().filter_map(lost).min_by_key(|(turn, _)| *turn)?;
+    if let Some(finding) = ignores_disk(turns, turn, index, key) {
+        return Some(finding);
+    }
     let mistake = format!(
         "{} {} and acted on that, but no longer had it after its restart at {}.",
         turns.name(restart.server),
@@ -32,5 +35,26 @@ fn forgets(turns: &Turns, index: usize) -> Option<Finding> {
     );
     let question =
         "Was this change on disk before anyone heard of it, and does the restart read it back?";
-    Some(Finding { turn, mistake, question, clue: Clue::Changed(key) })
+    Some(Finding { turn, mistake, question, clue: Clue::Unsaved(key) })
+}
+
+/// A restart has lost the variable `key`, although the turn `change` had saved it under that name.
+pub(super) fn ignores_disk(
+    turns: &Turns,
+    change: usize,
+    restart: usize,
+    key: &'static str,
+) -> Option<Finding> {
+    let name = if key == "term" { "currentTerm" } else { key };
+    let (_, before) = turns.earlier(change).next()?;
+    let (_, last) = turns.earlier(restart).next()?;
+    let saved = turns.all[restart].disk.get(name)?;
+    let was_written = turns.all[change].disk.get(name) != before.disk.get(name);
+    if !was_written || last.disk.get(name) != Some(saved) {
+        return None;
+    }
+    let server = turns.name(last.server);
+    let mistake = format!("{server} restarted without its {name}, although its disk had {saved}.");
+    let question = "Does the restart read back everything that was saved, under the same keys?";
+    Some(Finding { turn: restart, mistake, question, clue: Clue::Changed(key) })
 }

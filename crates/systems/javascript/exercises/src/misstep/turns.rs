@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use javascript_model::{Json, Message, Node, Note, Report, ServerNote, Vote, VoteWatch};
-use protocol::NodeId;
+use javascript_model::{Json, Message, Node, Note, Report, ServerNote, Values, Vote, VoteWatch};
+use protocol::{NodeId, NodeSet};
 use sim::{Choice, Event, World};
 use system_api::Cluster;
 use verify::Advance;
 
+use super::Clue;
 use crate::player::Player;
 
 /// One step of one server.
@@ -19,7 +20,13 @@ pub(super) struct Turn {
     /// Its report before the step; empty at a start.
     pub(super) before: Report,
     pub(super) after: Report,
+    /// Its disk after the step, with the writes that are not durable yet.
+    pub(super) disk: Values,
     pub(super) sent: Vec<Message>,
+    /// The receivers of those messages.
+    pub(super) receivers: NodeSet,
+    /// Whether it has written to its disk, or set or cleared a timer.
+    pub(super) uses_disk_or_timer: bool,
     pub(super) vote: Option<Vote>,
     /// Whether one of those messages has arrived.
     pub(super) is_heard: bool,
@@ -37,11 +44,34 @@ pub(super) enum Input {
     },
 }
 
+impl Input {
+    /// The function of the program that gets it.
+    pub(super) const fn entry(&self) -> &'static str {
+        match self {
+            Self::Start => "onStart",
+            Self::Timer(_) => "onTimer",
+            Self::Message { sent_in: None, .. } => "onRequest",
+            Self::Message { .. } => "onMessage",
+        }
+    }
+
+    /// The type of the message, or the name of the timer.
+    pub(super) fn subject(&self) -> &'static str {
+        match self {
+            Self::Start => "the start",
+            Self::Timer(name) => name,
+            Self::Message { message, .. } => message.kind(),
+        }
+    }
+}
+
 /// The turns of a run, in order.
 #[derive(Default)]
 pub(super) struct Turns {
     pub(super) all: Vec<Turn>,
     pub(super) servers: Vec<NodeId>,
+    /// The time of the last step of any node.
+    pub(super) end_us: u64,
     /// The reply that a client has received in the last step, and the index of its turn.
     pub(super) final_reply: Option<(usize, Message)>,
     names: BTreeMap<NodeId, String>,
@@ -66,6 +96,7 @@ impl Turns {
                 turns.observe(player, &step.choice);
             }
         }
+        turns.end_us = player.world().now().0;
         turns
     }
 
@@ -82,6 +113,20 @@ impl Turns {
     pub(super) fn received<'a>(&'a self, turn: &'a Turn) -> Option<(&'a Message, &'a Turn)> {
         let Input::Message { message, sent_in, .. } = &turn.input else { return None };
         Some((message, &self.all[(*sent_in)?]))
+    }
+
+    /// The turns of the same server before the one with this index, the latest first.
+    pub(super) fn earlier(&self, index: usize) -> impl Iterator<Item = (usize, &Turn)> {
+        let server = self.all[index].server;
+        self.all[..index].iter().enumerate().rev().filter(move |(_, turn)| turn.server == server)
+    }
+
+    /// The turn that sent the message of the turn with this index, with that message as its clue.
+    pub(super) fn origin(&self, index: usize) -> Option<(usize, Clue)> {
+        let Input::Message { message, sent_in, .. } = &self.all[index].input else { return None };
+        // The code may have sent an equal message from another line.
+        let sent = self.all[(*sent_in)?].sent.iter().find(|sent| *sent == message)?;
+        Some(((*sent_in)?, Clue::Sent(sent.clone())))
     }
 
     pub(super) const fn majority(&self) -> usize {
@@ -119,6 +164,7 @@ impl Turns {
             return;
         };
         let mut sent = Vec::new();
+        let mut receivers = NodeSet::default();
         for (node, note) in system_api::notes::<Note>(&player.events) {
             if let Note::Server(ServerNote::Sent { message, to }) = note
                 && node == server
@@ -128,8 +174,15 @@ impl Turns {
                     self.senders.entry(key).or_insert(self.all.len());
                 }
                 sent.push(message.clone());
+                receivers = receivers.union(*to);
             }
         }
+        let uses_disk_or_timer = player.events.iter().any(|event| {
+            matches!(
+                event,
+                Event::Wrote { .. } | Event::TimerSet { .. } | Event::TimerCancelled { .. }
+            )
+        });
         let previous = self.all.iter().rfind(|turn| turn.server == server);
         let previous = previous.filter(|_| !matches!(input, Input::Start));
         self.all.push(Turn {
@@ -138,8 +191,11 @@ impl Turns {
             server,
             before: previous.map(|turn| turn.after.clone()).unwrap_or_default(),
             after: state.report().clone(),
+            disk: state.disk().clone(),
             input,
             sent,
+            receivers,
+            uses_disk_or_timer,
             vote: self.votes.observe(world, &player.events),
             is_heard: false,
         });
@@ -147,6 +203,25 @@ impl Turns {
 }
 
 impl Turn {
+    /// The message that it has handled, from a server or a client.
+    pub(super) const fn message(&self) -> Option<&Message> {
+        if let Input::Message { message, .. } = &self.input { Some(message) } else { None }
+    }
+
+    pub(super) const fn is_start(&self) -> bool {
+        matches!(self.input, Input::Start)
+    }
+
+    /// Whether it has handled the request of a client.
+    pub(super) const fn is_request(&self) -> bool {
+        matches!(self.input, Input::Message { sent_in: None, .. })
+    }
+
+    /// Whether nothing shows that it has happened. It may have changed an unreported variable.
+    pub(super) fn has_no_effect(&self) -> bool {
+        self.sent.is_empty() && !self.uses_disk_or_timer && self.before == self.after
+    }
+
     pub(super) fn changes(&self, key: &str) -> bool {
         self.before.get(key) != self.after.get(key)
     }
@@ -158,6 +233,14 @@ impl Turn {
             None => format!("changed its {key}"),
         })
     }
+}
+
+/// Whether a message plainly says no, by a field or by its type.
+pub(super) fn is_refusal(message: &Message) -> bool {
+    const WORDS: [&str; 8] =
+        ["nack", "reject", "refus", "deny", "denied", "fail", "err", "preempt"];
+    let kind = message.kind().to_lowercase();
+    message.is_negative() || WORDS.iter().any(|word| kind.contains(word))
 }
 
 /// The first field of a message that has one of these names, in any case and with any underscores.

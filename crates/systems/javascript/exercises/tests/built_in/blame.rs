@@ -57,7 +57,7 @@ fn double_vote_is_blamed_on_the_voter() {
                 "becomeFollower(node, msg.term);\n      leader",
             )],
             "s2 forgot its vote for s1 in term 1, and later voted for s3 in that term too.",
-            "becomeFollower",
+            "onMessage",
             "s2 voted for s1 and then voted for s3, so both won term 1.",
         ),
         (
@@ -70,7 +70,7 @@ fn double_vote_is_blamed_on_the_voter() {
         (
             &[unrecorded, ("    granted,\n", "    yes: granted,\n"), ("msg.granted", "msg.yes")],
             "s3 set role to leader.",
-            "becomeLeader",
+            "countVote",
             "s1 and s3 both won term 1.",
         ),
     ];
@@ -157,7 +157,8 @@ fn only_a_fixed_timeout_is_told_to_be_random() {
     assert_eq!(blame(&failure, &code).1, "node.setTimer(\"election\", 200);");
 
     let code = edit(solution(&step), "votes.add(voter);", "");
-    assert_eq!(fail(&step.key, &code, schedule).1.misstep, None);
+    let (_, failure) = fail(&step.key, &code, schedule);
+    assert!(blame(&failure, &code).0.ends_with("votes, but stayed a candidate."));
 }
 
 #[test]
