@@ -73,6 +73,8 @@ enum Clue {
     Unsaved(&'static str),
     /// It sent this message.
     Sent(Message),
+    /// It chose the value of this message.
+    Chose(Message),
     /// It set the timer that began the turn.
     SetTimer,
     /// The line with this index read this field.
@@ -142,11 +144,17 @@ fn first_mistake(turns: &Turns, source: &Source<'_>) -> Option<Finding> {
     let rules =
         [restart::RULES, election::RULES, raft::RULES, paxos::RULES, acceptor::RULES].concat();
     let broken = (0..turns.all.len()).find_map(|at| rules.iter().find_map(|rule| rule(turns, at)));
-    [fields::mismatch(turns, source), broken].into_iter().flatten().min_by_key(|it| it.turn)
+    let found = [fields::mismatch(turns, source), fields::misspelt_timer(turns, source), broken];
+    found.into_iter().flatten().min_by_key(|finding| finding.turn)
 }
 
 /// The turn whose result violates an invariant. An invariant of progress has none.
 fn violating(turns: &Turns, invariant: &str) -> Option<Finding> {
+    if invariant == "Validity"
+        && let Some(finding) = paxos::invents_value(turns)
+    {
+        return Some(finding);
+    }
     let key = match invariant {
         "Election Safety" | "Leader Completeness" => "role",
         "Majority Commit" | "State Machine Safety" => "commitIndex",

@@ -56,15 +56,15 @@ pub(super) fn suspect(source: &Source<'_>, input: &Input, clue: &Clue) -> Option
         let trace = find(&|line| changes(line.code, key))?;
         Some(guess(source, &trace, format!("changes {key}")))
     };
+    let send = |message: &Message| {
+        let location = message.location()?;
+        let is_it = |line: &Line<'_>| line.file == location.file && line.number == location.line;
+        Some(sender(source, message, location, find(&is_it), handler.clone()))
+    };
     let subject = input.subject();
     let found = match clue {
-        Clue::Sent(message) => {
-            if let Some(location) = message.location() {
-                let is_it = |it: &Line<'_>| it.file == location.file && it.number == location.line;
-                return Some(sender(source, message, location, find(&is_it), handler));
-            }
-            None
-        }
+        Clue::Sent(message) => send(message),
+        Clue::Chose(message) => chooser(source, handler.as_ref()?).or_else(|| send(message)),
         Clue::Changed(key) => change(key),
         Clue::Unsaved(key) => {
             careless_writer(source, handler.as_ref()?, key).or_else(|| change(key))
@@ -112,6 +112,18 @@ fn careless_writer<'a>(source: &Source<'a>, start: &Span<'a>, key: &str) -> Opti
     let was_there = source.starter_defines(writer.name) && source.starter_quotes(key);
     let is_gone = source.is_changed(writer) && !writer.lines.clone().any(has_key);
     (was_there && is_gone).then(|| at_line(source, &trace, format!("should also save {key}")))
+}
+
+/// The student's function whose result becomes a `value`, if there is one.
+fn chooser<'a>(source: &Source<'a>, handler: &Span<'a>) -> Option<Suspect> {
+    let path = source.paths(handler).find(|path| {
+        let [.., caller, callee] = &path[..] else { return false };
+        let calls = [format!("value = {}(", callee.name), format!("value: {}(", callee.name)];
+        let is_call = |line: &Line<'_>| calls.iter().any(|call| line.code.contains(call));
+        source.is_changed(callee) && source.lines[caller.lines.clone()].iter().any(is_call)
+    })?;
+    let trace = Trace { index: path.last()?.lines.start, path };
+    Some(at_line(source, &trace, "chooses the value".to_owned()))
 }
 
 fn has_line(path: &[Span<'_>], index: usize) -> bool {

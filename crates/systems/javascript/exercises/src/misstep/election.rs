@@ -4,10 +4,12 @@ use javascript_model::Vote;
 use protocol::{NodeId, NodeSet};
 use view_model::format_duration;
 
+use super::source::{Source, words};
 use super::turns::{Input, Turn, Turns};
 use super::{Clue, Finding, Rule};
 
-pub(super) const RULES: &[Rule] = &[votes_twice, changes_vote, leads_without_majority];
+pub(super) const RULES: &[Rule] =
+    &[votes_twice, changes_vote, leads_without_majority, follows_other_server];
 
 const KEEP_VOTE: &str = "When may a server give up its vote, and when must it keep it?";
 /// Campaigns that begin this close together cross each other in the network.
@@ -111,8 +113,24 @@ fn leads_without_majority(turns: &Turns, index: usize) -> Option<Finding> {
     Some(Finding { turn: index, mistake, question, clue: Clue::Changed("role") })
 }
 
+fn follows_other_server(turns: &Turns, index: usize) -> Option<Finding> {
+    let turn =
+        Some(&turns.all[index]).filter(|it| it.changes("leader") && !it.after.is_leader())?;
+    let (_, sender) = turns.received(turn)?;
+    let (leader, reported) = (turns.name(sender.server), turn.after.leader()?);
+    let is_server = turns.servers.iter().any(|server| turns.name(*server) == reported);
+    let is_current = sender.after.is_leader() && sender.after.term() == turn.after.term();
+    if reported == leader || !is_server || !is_current {
+        return None;
+    }
+    let server = turns.name(turn.server);
+    let mistake = format!("{server} heard from the leader {leader}, but set leader to {reported}.");
+    let question = "Which variable names the sender of a message?";
+    Some(Finding { turn: index, mistake, question, clue: Clue::Changed("leader") })
+}
+
 /// The votes of a majority have reached a candidate, which never leads that term.
-pub(super) fn stays_candidate(turns: &Turns, index: usize) -> Option<Finding> {
+pub(super) fn stays_candidate(turns: &Turns, source: &Source<'_>, index: usize) -> Option<Finding> {
     let turn = Some(&turns.all[index]).filter(|turn| turn.after.is_candidate())?;
     let term = turn.after.term()?;
     let voter = |turn: &Turn| {
@@ -121,8 +139,7 @@ pub(super) fn stays_candidate(turns: &Turns, index: usize) -> Option<Finding> {
         ((vote.candidate, vote.term) == (turn.server, term)).then_some(vote.voter)
     };
     let mut voters: NodeSet = [turn.server, voter(turn)?].into_iter().collect();
-    let campaign = turns.earlier(index).map(|(_, earlier)| earlier);
-    for earlier in campaign.take_while(|it| it.before.term() == Some(term)) {
+    for (_, earlier) in turns.earlier(index).take_while(|(_, it)| it.before.term() == Some(term)) {
         voters = voters.union(voter(earlier).into_iter().collect());
     }
     let leads = |it: &Turn| {
@@ -133,8 +150,35 @@ pub(super) fn stays_candidate(turns: &Turns, index: usize) -> Option<Finding> {
     }
     let (server, count, servers) = (turns.name(turn.server), voters.count(), turns.servers.len());
     let mistake = format!("{server} had {count} of {servers} votes, but stayed a candidate.");
+    let (campaign, start) = turns.earlier(index).find(|(_, earlier)| earlier.changes("term"))?;
+    if count == turns.majority() as u64 && omits_own_vote(source, &start.input, &turn.input) {
+        let mistake = format!("{server} voted for itself. {mistake}");
+        let question = "Where does the candidate count its own vote?";
+        return Some(Finding {
+            turn: campaign,
+            mistake,
+            question,
+            clue: Clue::Changed("votedFor"),
+        });
+    }
     let question = "How does the code count the votes, including the candidate's own, and what does it compare them with?";
     Some(Finding { turn: index, mistake, question, clue: Clue::NoChange("role") })
+}
+
+/// Whether the code for a vote adds to a variable, in which that for a campaign counts no vote.
+fn omits_own_vote(source: &Source<'_>, campaign: &Input, vote: &Input) -> bool {
+    let (counting, starting) = (source.reachable(vote), source.reachable(campaign));
+    let tally = counting.iter().find_map(|code| {
+        let operators = [".add(", ".push(", "++", " += "];
+        let (before, _) = operators.iter().find_map(|operator| code.split_once(operator))?;
+        Some((*code, words(before).last()?.1))
+    });
+    let Some((addition, tally)) = tally else { return false };
+    let has = |code: &str, word: &str| words(code).any(|(_, own)| own == word);
+    // The campaign may begin with one vote, or the comparison may add it.
+    let has_own =
+        |code: &&str| has(code, tally) && *code != addition && (has(code, "id") || has(code, "1"));
+    !starting.contains(&addition) && !starting.iter().chain(&counting).any(has_own)
 }
 
 /// The run ends as a server enters a term, and keeps the leader of an earlier one.

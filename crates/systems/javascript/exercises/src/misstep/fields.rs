@@ -1,4 +1,4 @@
-//! Finds a field that a handler reads, but that its message lacks.
+//! Finds a field that a handler reads, but that its message lacks, and a timer that has two names.
 //!
 //! JavaScript reads such a field as `undefined`, so the failure comes later and elsewhere. The
 //! sender is to blame if the starter gives the message that field, and otherwise the reader is.
@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use javascript_model::{Message, printable};
 use run_format::likely_match;
 
-use super::source::{Source, Span, words};
+use super::source::{QUOTES, Source, Span, words};
 use super::turns::{Input, Turns, is_refusal};
 use super::{Clue, Finding};
 
@@ -77,6 +77,28 @@ fn examine(turns: &Turns, source: &Source<'_>, index: usize, message: &Message) 
         }
     }
     None
+}
+
+/// The first expiry of a timer for whose name `onTimer` has no branch, but one for a similar name.
+pub(super) fn misspelt_timer(turns: &Turns, source: &Source<'_>) -> Option<Finding> {
+    let lines = &source.lines[source.function("onTimer")?.lines.clone()];
+    let mut seen = BTreeSet::new();
+    turns.all.iter().enumerate().find_map(|(index, turn)| {
+        let Input::Timer(name) = turn.input else { return None };
+        if !seen.insert(name) || !turn.has_no_effect() || source.selector(&turn.input).is_some() {
+            return None;
+        }
+        let quoted = lines.iter().flat_map(|line| line.code.split(QUOTES).skip(1).step_by(2));
+        let other = similar(name, quoted).filter(|other| *other != name)?;
+        let mistake = format!(
+            "{} did nothing, because onTimer has a branch for “{}”, but none for “{name}”.",
+            turns.name(turn.server),
+            printable(other, NAME_MAX)
+        );
+        let question = "Is the name spelt alike where the timer is set and where it is handled?";
+        let clue = if source.starter_quotes(name) { Clue::NoAnswer } else { Clue::SetTimer };
+        Some(Finding { turn: index, mistake, question, clue })
+    })
 }
 
 /// The name for which `field` may be a slip.

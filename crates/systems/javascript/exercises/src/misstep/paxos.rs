@@ -209,6 +209,20 @@ fn reuses_ballot(turns: &Turns, index: usize, ballot: &Ballot, other: &Json) -> 
     Some(Finding { turn: first, mistake, question, clue: Clue::Unsaved("round") })
 }
 
+/// The first turn that proposed the value with whose decision the run ends.
+pub(super) fn invents_value(turns: &Turns) -> Option<Finding> {
+    let decided = Json::new(&turns.all.last()?.after.decided()?.to_json());
+    turns.all.iter().enumerate().find_map(|(index, turn)| {
+        let has_it =
+            |message: &&Message| proposal(message).is_some_and(|it| it.1.is_same(&decided));
+        let clue = Clue::Chose(turn.sent.iter().find(has_it)?.clone());
+        let server = turns.name(turn.server);
+        let mistake = format!("{server} proposed {decided}, which is the value of no request.");
+        let question = "Is this the value itself, of a request or of an accepted proposal?";
+        Some(Finding { turn: index, mistake, question, clue })
+    })
+}
+
 fn decides_too_early(turns: &Turns, index: usize) -> Option<Finding> {
     let turn = Some(&turns.all[index]).filter(|turn| turn.before.decided().is_none())?;
     let value = turn.after.json("decided")?;

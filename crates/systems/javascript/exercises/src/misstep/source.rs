@@ -13,7 +13,7 @@ const KEYWORDS: [&str; 7] = ["if", "for", "while", "switch", "catch", "function"
 const DELEGATION_LINES: usize = 3;
 /// Longer lines are minified code, in which a guess would mean nothing.
 const LINE_BYTES_MAX: usize = 400;
-const QUOTES: [char; 3] = ['"', '\'', '`'];
+pub(super) const QUOTES: [char; 3] = ['"', '\'', '`'];
 
 /// A line that has code.
 pub(super) struct Line<'a> {
@@ -113,6 +113,14 @@ impl<'a> Source<'a> {
             }
             Some(path)
         })
+    }
+
+    /// The lines that the handler of an input can reach, the nearest first.
+    pub(super) fn reachable(&self, input: &Input) -> Vec<&'a str> {
+        let Some(handler) = self.handler(input) else { return Vec::new() };
+        let indices =
+            self.paths(&handler).filter_map(|mut path| path.pop()).flat_map(|it| it.lines);
+        indices.map(|index| self.lines[index].code).collect()
     }
 
     /// Whether the student has written or changed this code. A new layout is no change.

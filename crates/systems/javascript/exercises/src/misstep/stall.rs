@@ -29,7 +29,7 @@ pub(super) fn find(turns: &Turns, source: &Source<'_>, workload: Workload) -> Op
         // Only the problem knows what success is.
         Workload::Custom => return None,
     };
-    let finding = if needs_quorum { stuck_round(turns) } else { unanswered_request(turns) };
+    let finding = if needs_quorum { stuck_round(turns, source) } else { unanswered_request(turns) };
     let finding = finding.or_else(|| ignored_type(turns))?;
     Some(unknown_type(turns, source, finding.turn).unwrap_or(finding))
 }
@@ -44,9 +44,10 @@ pub(super) fn consequence(turns: &Turns, source: &Source<'_>, finding: &Finding)
 }
 
 /// The step at which an election, a ballot or the replication of an entry ends.
-fn stuck_round(turns: &Turns) -> Option<Finding> {
-    let any_turn = |rule: super::Rule| (0..turns.all.len()).find_map(|at| rule(turns, at));
-    if let Some(finding) = sends_nothing(turns).or_else(|| any_turn(election::stays_candidate)) {
+fn stuck_round(turns: &Turns, source: &Source<'_>) -> Option<Finding> {
+    let lost_election =
+        || (0..turns.all.len()).find_map(|at| election::stays_candidate(turns, source, at));
+    if let Some(finding) = sends_nothing(turns).or_else(lost_election) {
         return Some(finding);
     }
     let Some(start) = waiting_since(turns) else { return raft::ignores_commit(turns) };
@@ -142,10 +143,12 @@ fn unanswered(turns: &Turns, index: usize) -> Option<Finding> {
 }
 
 /// Of these turns with replies of one type, the first after which a server had most, if those are a
-/// majority.
+/// majority. The reply to a heartbeat comes last.
 fn ignored_quorum(turns: &Turns, indices: &[usize]) -> Option<Finding> {
+    let is_news = |index: usize| turns.all[index].message().is_some_and(|it| !it.is_background());
     let counted = indices.iter().rev().map(|index| (*index, repliers(turns, *index)));
-    let (index, repliers) = counted.max_by_key(|(_, repliers)| repliers.count())?;
+    let (index, repliers) =
+        counted.max_by_key(|(at, repliers)| (repliers.count(), is_news(*at)))?;
     let turn = &turns.all[index];
     let mut quorum = repliers;
     // A server may count itself without a message.
