@@ -64,6 +64,7 @@ async function solveAndShare(t, url) {
 
   assert.match(await runChecks(page), /checks failed/);
   await page.waitForSelector(".check-detail");
+  await page.waitForSelector(".later-failures summary:text-is('3 more failures follow from it')");
   await api(page).seek(0);
   await page.locator(".replay").first().click();
   assert.ok((await api(page).state()).at_us > 0, "Replay opens at the failure");

@@ -109,6 +109,24 @@ fn failure_names_its_first_wrong_step() {
 }
 
 #[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
+fn failures_with_one_cause_are_told_once() {
+    let folder = Folder::new("folded", &[("node.js", "")]);
+    let starter = folder.synod("exercises raft/heartbeats").stdout;
+    folder.write("node.js", starter);
+    let line = "fuzz --node node.js --exercise raft/heartbeats --seeds 1..2";
+    let output = folder.synod(&format!("{line} --save run.toml")).assert_status(1);
+    assert_eq!(output.stdout.matches("First wrong step").count(), 1);
+    output.assert_prints("These failures follow from it: The leader crashes, ");
+    // The run names its step, whose starter tells which function is still to be written.
+    folder.synod("run run.toml").assert_prints("function sendHeartbeats(node) {");
+
+    let report = folder.synod(&format!("{line} --json")).json();
+    let causes = [0, 1].map(|index| report["checks"][index]["failure"]["follows_from"].clone());
+    assert_eq!(causes, [json!(null), json!(0)]);
+}
+
+#[test]
 fn prints_type_file() {
     let output = synod(&["exercises", "--types"], "").assert_status(0);
     output.assert_starts_with(exercises::TYPES).assert_prints(exercises::PROBLEM_TYPES);

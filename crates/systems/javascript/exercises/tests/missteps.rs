@@ -116,7 +116,15 @@ fn correct_programs_break_no_rule() {
     javascript_model::install_engine(javascript_engine::execute);
     let own = BUILT_IN.iter().map(BuiltIn::read).flat_map(|it| it.steps);
     let own = own.filter_map(|step| Some((step.solution.clone()?, step)));
-    let others = [RAFT, PAXOS].map(|code| (code.to_owned(), step_for(code)));
+    let others = [
+        (RAFT, RAFT),
+        (PAXOS, PAXOS),
+        (include_str!("built_in/other_raft.js"), RAFT),
+        (include_str!("built_in/programs/class-raft.js"), RAFT),
+        (include_str!("built_in/programs/counting-ticks.js"), RAFT),
+        (include_str!("built_in/programs/rounds-paxos.js"), PAXOS),
+    ];
+    let others = others.map(|(code, like)| (code.to_owned(), step_for(like)));
     for (code, step) in own.chain(others) {
         let mut run = step.run_with(&step.program(&code));
         for seed in 1..=test_tier::pick(1, 20) {

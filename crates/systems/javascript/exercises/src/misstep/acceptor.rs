@@ -46,23 +46,24 @@ fn misreports_acceptance(turns: &Turns, index: usize) -> Option<Finding> {
     let turn = &turns.all[index];
     let promise = confirmation(turn)?;
     let ballot = Ballot::of(turn.message().filter(|message| proposal(message).is_none())?)?;
-    // A server that knows the decision may answer with that, or have dropped the rest.
-    let is_over = turn.after.decided().is_some()
-        && (Ballot::of(promise).as_ref() != Some(&ballot) || shown(turn).is_null());
-    if is_over || Ballot::promised(&turn.after)? != ballot {
-        return None;
-    }
     let (accept, accepted) =
         turns.earlier(index).find_map(|(at, it)| Some((at, acceptance(it)?)))?;
-    if mentions(promise.body(), &accepted) {
+    let stored = shown(&turns.all[accept]);
+    // A server that knows the decision may answer with that, or have dropped the rest.
+    let has_dropped = shown(turn).is_null() && !stored.is_null();
+    let is_over = turn.after.decided().is_some()
+        && (Ballot::of(promise).as_ref() != Some(&ballot) || has_dropped);
+    if is_over || Ballot::promised(&turn.after)? != ballot || mentions(promise.body(), &accepted) {
         return None;
     }
     let (server, (ballot, value)) = (turns.name(turn.server), &accepted);
     let fact = format!("{server} accepted {value} in ballot {ballot}");
-    let stored = shown(&turns.all[accept]);
     let clue = Clue::Changed("accepted");
     if is_stored_wrongly(&stored, &accepted) {
-        let mistake = format!("{fact}, but stored it as “{stored}”, and later reported that.");
+        let mistake = match turns.all[accept].changes("accepted") {
+            true => format!("{fact}, but stored it as “{stored}”, and later reported that."),
+            false => format!("{fact}, but did not store it, and so never reported it."),
+        };
         return Some(Finding { turn: accept, mistake, question: STORE, clue });
     }
     let since = turns.earlier(index).take_while(|(at, _)| accept < *at);

@@ -1,6 +1,6 @@
 //! The rules of Raft's elections (§5.2). The votes in them are those that the messages show.
 
-use javascript_model::Vote;
+use javascript_model::{Vote, printable};
 use protocol::{NodeId, NodeSet};
 use view_model::format_duration;
 
@@ -16,6 +16,7 @@ const KEEP_VOTE: &str = "When may a server give up its vote, and when must it ke
 const SIMULTANEOUS_US: u64 = 15_000;
 /// With random timeouts, this many equal ones in a row do not happen.
 const EQUAL_TIMEOUTS: usize = 3;
+const ROLE_MAX: usize = 16;
 
 /// A server gives a second vote in one term. The misstep is where it lost track of the first.
 fn votes_twice(turns: &Turns, index: usize) -> Option<Finding> {
@@ -127,6 +128,25 @@ fn follows_other_server(turns: &Turns, index: usize) -> Option<Finding> {
     let mistake = format!("{server} heard from the leader {leader}, but set leader to {reported}.");
     let question = "Which variable names the sender of a message?";
     Some(Finding { turn: index, mistake, question, clue: Clue::Changed("leader") })
+}
+
+/// A server asks for votes in a role in which the code counts none, and nobody ever leads.
+pub(super) fn campaigns_in_wrong_role(
+    turns: &Turns,
+    source: &Source<'_>,
+    index: usize,
+) -> Option<Finding> {
+    let turn = Some(&turns.all[index]).filter(|it| matches!(it.input, Input::Timer(_)))?;
+    let term = turn.after.term().filter(|_| turn.changes("term") && !turn.sent.is_empty())?;
+    let role = turn.after.json("role")?.as_text().filter(|role| role != "candidate")?;
+    let expects_candidate = source.lines.iter().any(|line| line.code.contains("== \"candidate\""));
+    if !expects_candidate || turns.all.iter().any(|other| other.after.is_leader()) {
+        return None;
+    }
+    let (server, role) = (turns.name(turn.server), printable(&role, ROLE_MAX));
+    let mistake = format!("{server} asked for votes in term {term}, but its role was “{role}”.");
+    let question = "In which role does the code count votes, and is that spelt alike everywhere?";
+    Some(Finding { turn: index, mistake, question, clue: Clue::Changed("term") })
 }
 
 /// The votes of a majority have reached a candidate, which never leads that term.

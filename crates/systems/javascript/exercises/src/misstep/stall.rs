@@ -45,8 +45,12 @@ pub(super) fn consequence(turns: &Turns, source: &Source<'_>, finding: &Finding)
 
 /// The step at which an election, a ballot or the replication of an entry ends.
 fn stuck_round(turns: &Turns, source: &Source<'_>) -> Option<Finding> {
-    let lost_election =
-        || (0..turns.all.len()).find_map(|at| election::stays_candidate(turns, source, at));
+    let lost_election = || {
+        (0..turns.all.len()).find_map(|at| {
+            election::campaigns_in_wrong_role(turns, source, at)
+                .or_else(|| election::stays_candidate(turns, source, at))
+        })
+    };
     if let Some(finding) = sends_nothing(turns).or_else(lost_election) {
         return Some(finding);
     }
@@ -151,8 +155,9 @@ fn ignored_quorum(turns: &Turns, indices: &[usize]) -> Option<Finding> {
         counted.max_by_key(|(at, repliers)| (repliers.count(), is_news(*at)))?;
     let turn = &turns.all[index];
     let mut quorum = repliers;
-    // A server may count itself without a message.
-    quorum.insert(turn.server);
+    if counts_itself(turns, index) {
+        quorum.insert(turn.server);
+    }
     if quorum.count() < turns.majority() as u64 {
         return None;
     }
@@ -166,6 +171,15 @@ fn ignored_quorum(turns: &Turns, indices: &[usize]) -> Option<Finding> {
     let question =
         "Where does the code record such a reply, and which test decides that there are enough?";
     Some(Finding { turn: index, mistake, question, clue: Clue::NoNextStep })
+}
+
+/// Whether the server of a turn has agreed to its own latest request without a message.
+fn counts_itself(turns: &Turns, index: usize) -> bool {
+    let asks = |turn: &Turn| turn.sent.iter().any(|message| !message.is_reply());
+    turns.earlier(index).find(|(_, turn)| asks(turn)).is_some_and(|(_, turn)| {
+        let has_role = turn.after.is_leader() || turn.after.is_candidate();
+        has_role || turn.changes("promised") || turn.changes("accepted")
+    })
 }
 
 /// The servers that have answered the latest request of a server as in the turn with this index.

@@ -68,6 +68,12 @@ fn election_bugs_are_explained() {
             marked: ("startElection", "votedFor = node.id;"),
         },
         Bug {
+            edits: &[("role = \"candidate\";", "role = \"Candidate\";")],
+            schedule,
+            mistake: "asked for votes in term 1, but its role was “Candidate”.",
+            marked: ("startElection", "currentTerm += 1;"),
+        },
+        Bug {
             edits: &[("msg.granted", "msg.voteGranted")],
             schedule,
             mistake: "s1 read the field “voteGranted”, which Vote does not have.",
@@ -159,6 +165,15 @@ fn wrong_values_are_blamed_on_their_source() {
             marked: ("onStart", "if (accepted)"),
         },
         Bug {
+            edits: &[
+                ("accepted = { ballot: msg.ballot, value: msg.value };", ""),
+                ("\"Accepted\", ...accepted", "\"Accepted\", ballot: msg.ballot, value: msg.value"),
+            ],
+            schedule: "A late proposer",
+            mistake: "s2 accepted A in ballot 11, but did not store it, and so never reported it.",
+            marked: ("onAccept", "function onAccept("),
+        },
+        Bug {
             edits: &[(RESTORE, "")],
             schedule: "A proposer restarts",
             mistake: "s1 used ballot 11 for A, and after a restart used it again for another value.",
@@ -187,6 +202,14 @@ fn false_report_does_not_blame_the_acceptor() {
         marked: ("onPromise", "sendToAll("),
     };
     assert_explained("paxos/paxos", &[bug]);
+}
+
+#[test]
+fn too_few_replies_do_not_blame_their_handler() {
+    let step = step("paxos/paxos");
+    let to_one = ("sendToAll(node, { type: \"Accept\"", "node.send(from, { type: \"Accept\"");
+    let report = play(&step, &edits(solution(&step), &[to_one]), 1, |it| it == "One proposer");
+    assert_eq!(report.first_failure().expect("nothing is chosen").1.misstep, None);
 }
 
 fn causes(report: &Report) -> Vec<Option<usize>> {
