@@ -160,13 +160,15 @@ impl Report {
     pub fn cause_of(&self, index: usize) -> Option<usize> {
         let failure = self.checks[index].status.failure()?;
         let earlier = &self.checks[..index];
-        let is_alike =
-            |check: &CheckReport| check.status.failure().is_some_and(|it| it.is_like(failure));
+        let is_alike = |check: &CheckReport| {
+            check.status.failure().is_some_and(|other| other.is_like(failure))
+        };
         if let Some(alike) = earlier.iter().position(is_alike) {
             return self.cause_of(alike).or(Some(alike));
         }
         // Code that is stuck at a known step in the simplest check is stuck in the others too.
-        let is_stuck = |check: &CheckReport| check.status.failure().is_some_and(|it| it.is_stall);
+        let is_stuck =
+            |check: &CheckReport| check.status.failure().is_some_and(|other| other.is_stall);
         let is_known = earlier.first()?.status.failure()?.misstep.is_some();
         let is_unexplained = failure.is_stall && failure.misstep.is_none();
         (is_known && is_unexplained && earlier.iter().all(is_stuck)).then_some(0)

@@ -19,8 +19,8 @@ const STORE: &str = "A later proposer compares what the acceptors report. Do the
 fn confirms_something_else(turns: &Turns, index: usize) -> Option<Finding> {
     let turn = &turns.all[index];
     let (request, reply) = (turn.message()?, confirmation(turn)?);
-    let ballot =
-        Ballot::of(request).filter(|it| Ballot::promised(&turn.after).as_ref() == Some(it))?;
+    let ballot = Ballot::of(request)
+        .filter(|asked| Ballot::promised(&turn.after).as_ref() == Some(asked))?;
     // A design may repeat the ballot under another name.
     let repeats_ballot = reply.fields().iter().any(|(_, value)| *value == ballot.json);
     let (asked, answered) = if let Some(other) = Ballot::of(reply).filter(|_| !repeats_ballot) {
@@ -47,7 +47,7 @@ fn misreports_acceptance(turns: &Turns, index: usize) -> Option<Finding> {
     let promise = confirmation(turn)?;
     let ballot = Ballot::of(turn.message().filter(|message| proposal(message).is_none())?)?;
     let (accept, accepted) =
-        turns.earlier(index).find_map(|(at, it)| Some((at, acceptance(it)?)))?;
+        turns.earlier(index).find_map(|(at, earlier)| Some((at, acceptance(earlier)?)))?;
     let stored = shown(&turns.all[accept]);
     // A server that knows the decision may answer with that, or have dropped the rest.
     let has_dropped = shown(turn).is_null() && !stored.is_null();
@@ -67,7 +67,7 @@ fn misreports_acceptance(turns: &Turns, index: usize) -> Option<Finding> {
         return Some(Finding { turn: accept, mistake, question: STORE, clue });
     }
     let since = turns.earlier(index).take_while(|(at, _)| accept < *at);
-    let Some((at, change)) = since.filter(|(_, it)| shown(it) != stored).last() else {
+    let Some((at, change)) = since.filter(|(_, later)| shown(later) != stored).last() else {
         let mistake = format!("{fact}, but its {} did not report that.", promise.kind());
         let question = "Does the promise have both the ballot and the value that were accepted?";
         return Some(Finding { turn: index, mistake, question, clue: Clue::Sent(promise.clone()) });

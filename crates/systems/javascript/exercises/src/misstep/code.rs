@@ -69,8 +69,10 @@ pub(super) fn suspect(source: &Source<'_>, input: &Input, clue: &Clue) -> Option
         Clue::Unsaved(key) => {
             careless_writer(source, handler.as_ref()?, key).or_else(|| change(key))
         }
-        Clue::SetTimer => find(&|it| it.code.contains("setTimer(") && it.code.contains(subject))
-            .map(|trace| guess(source, &trace, "sets the timer".to_owned())),
+        Clue::SetTimer => {
+            find(&|line| line.code.contains("setTimer(") && line.code.contains(subject))
+                .map(|trace| guess(source, &trace, "sets the timer".to_owned()))
+        }
         Clue::Read(index, field) => {
             let path = source.paths(handler.as_ref()?).find(|path| has_line(path, *index));
             let trace = Trace { path: path.unwrap_or_default(), index: *index };
@@ -97,7 +99,7 @@ fn search<'a>(
     start: &Span<'a>,
     is_it: &dyn Fn(&Line<'_>) -> bool,
 ) -> Option<Trace<'a>> {
-    let is_starters = |at: &usize| !source.is_changed(&Span { name: "", lines: *at..at + 1 });
+    let is_starters = |at: &usize| !source.is_changed_line(*at);
     source.paths(start).find_map(|path| {
         let matching = path.last()?.lines.clone().filter(|index| is_it(&source.lines[*index]));
         Some(Trace { index: matching.min_by_key(is_starters)?, path })
@@ -139,7 +141,8 @@ fn sender<'a>(
     handler: Option<Span<'a>>,
 ) -> Suspect {
     let effect = format!("sends {}", message.kind());
-    if let Some(call) = trace.as_ref().and_then(|it| own_call(source, it, &effect, message.kind()))
+    if let Some(call) =
+        trace.as_ref().and_then(|trace| own_call(source, trace, &effect, message.kind()))
     {
         return call;
     }
@@ -159,7 +162,7 @@ fn own_call(source: &Source<'_>, trace: &Trace<'_>, effect: &str, detail: &str) 
     let depth = trace.path.iter().rposition(|span| source.is_changed(span))?;
     let callee = trace.path.get(depth + 1)?.name;
     let has_word =
-        |index: usize, word: &str| words(source.lines[index].code).any(|it| it.1 == word);
+        |index: usize, word: &str| words(source.lines[index].code).any(|(_, own)| own == word);
     let mut calls = trace.path[depth].lines.clone().filter(|index| has_word(*index, callee));
     let detailed =
         calls.clone().find(|call| source.statement(*call).any(|at| has_word(at, detail)));

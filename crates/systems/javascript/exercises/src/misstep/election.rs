@@ -116,7 +116,7 @@ fn leads_without_majority(turns: &Turns, index: usize) -> Option<Finding> {
 
 fn follows_other_server(turns: &Turns, index: usize) -> Option<Finding> {
     let turn =
-        Some(&turns.all[index]).filter(|it| it.changes("leader") && !it.after.is_leader())?;
+        Some(&turns.all[index]).filter(|turn| turn.changes("leader") && !turn.after.is_leader())?;
     let (_, sender) = turns.received(turn)?;
     let (leader, reported) = (turns.name(sender.server), turn.after.leader()?);
     let is_server = turns.servers.iter().any(|server| turns.name(*server) == reported);
@@ -136,7 +136,7 @@ pub(super) fn campaigns_in_wrong_role(
     source: &Source<'_>,
     index: usize,
 ) -> Option<Finding> {
-    let turn = Some(&turns.all[index]).filter(|it| matches!(it.input, Input::Timer(_)))?;
+    let turn = Some(&turns.all[index]).filter(|turn| matches!(turn.input, Input::Timer(_)))?;
     let term = turn.after.term().filter(|_| turn.changes("term") && !turn.sent.is_empty())?;
     let role = turn.after.json("role")?.as_text().filter(|role| role != "candidate")?;
     let expects_candidate = source.lines.iter().any(|line| line.code.contains("== \"candidate\""));
@@ -159,11 +159,13 @@ pub(super) fn stays_candidate(turns: &Turns, source: &Source<'_>, index: usize) 
         ((vote.candidate, vote.term) == (turn.server, term)).then_some(vote.voter)
     };
     let mut voters: NodeSet = [turn.server, voter(turn)?].into_iter().collect();
-    for (_, earlier) in turns.earlier(index).take_while(|(_, it)| it.before.term() == Some(term)) {
+    for (_, earlier) in
+        turns.earlier(index).take_while(|(_, turn)| turn.before.term() == Some(term))
+    {
         voters = voters.union(voter(earlier).into_iter().collect());
     }
-    let leads = |it: &Turn| {
-        it.server == turn.server && it.after.is_leader() && it.after.term() == Some(term)
+    let leads = |later: &Turn| {
+        later.server == turn.server && later.after.is_leader() && later.after.term() == Some(term)
     };
     if voters.count() < turns.majority() as u64 || turns.all[index..].iter().any(leads) {
         return None;

@@ -137,7 +137,7 @@ fn reads<'a>(source: &Source<'a>, input: &Input) -> Vec<Read<'a>> {
 /// The name that a handler gives to its message or request.
 fn last_parameter<'a>(source: &Source<'a>, function: &Span<'_>) -> Option<&'a str> {
     let (_, rest) = source.lines[function.lines.start].code.split_once('(')?;
-    let (parameters, _) = rest.split_once(')').filter(|(it, _)| !it.contains('{'))?;
+    let (parameters, _) = rest.split_once(')').filter(|(inside, _)| !inside.contains('{'))?;
     let (_, name) = words(parameters.rsplit(',').next()?).next()?;
     Some(name).filter(|name| !matches!(*name, "node" | "from"))
 }

@@ -193,7 +193,7 @@ fn proposes_other_value(turns: &Turns, index: usize) -> Option<Finding> {
 /// restart. The misstep is where it failed to save the ballot, or to read it back.
 fn reuses_ballot(turns: &Turns, index: usize, ballot: &Ballot, other: &Json) -> Option<Finding> {
     let uses = |turn: &Turn| {
-        turn.sent.iter().any(|it| !it.is_reply() && Ballot::of(it).as_ref() == Some(ballot))
+        turn.sent.iter().any(|sent| !sent.is_reply() && Ballot::of(sent).as_ref() == Some(ballot))
     };
     let (restart, _) = turns.earlier(index).find(|(_, turn)| turn.is_start())?;
     let (first, turn) = turns.earlier(restart).filter(|(_, turn)| uses(turn)).last()?;
@@ -213,8 +213,9 @@ fn reuses_ballot(turns: &Turns, index: usize, ballot: &Ballot, other: &Json) -> 
 pub(super) fn invents_value(turns: &Turns) -> Option<Finding> {
     let decided = Json::new(&turns.all.last()?.after.decided()?.to_json());
     turns.all.iter().enumerate().find_map(|(index, turn)| {
-        let has_it =
-            |message: &&Message| proposal(message).is_some_and(|it| it.1.is_same(&decided));
+        let has_it = |message: &&Message| {
+            proposal(message).is_some_and(|proposal| proposal.1.is_same(&decided))
+        };
         let clue = Clue::Chose(turn.sent.iter().find(has_it)?.clone());
         let server = turns.name(turn.server);
         let mistake = format!("{server} proposed {decided}, which is the value of no request.");

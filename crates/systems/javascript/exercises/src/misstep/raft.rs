@@ -260,7 +260,7 @@ pub(super) fn ignores_commit(turns: &Turns) -> Option<Finding> {
         let told = field(message, &["leaderCommit"])?.as_u64()?.min(last_index(message)?);
         let mut later = turns.all[index..].iter().filter(|later| later.server == turn.server);
         if turn.after.commit_index()? >= told
-            || later.any(|it| it.after.commit_index() >= Some(told))
+            || later.any(|next| next.after.commit_index() >= Some(told))
         {
             return None;
         }

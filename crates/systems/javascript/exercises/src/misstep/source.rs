@@ -80,7 +80,8 @@ impl<'a> Source<'a> {
 
     /// Whether `onMessage` tells messages apart by comparing their type with texts.
     pub(super) fn selects_by_type(&self) -> bool {
-        let lines = self.function("onMessage").map(|it| it.lines.clone()).unwrap_or_default();
+        let lines =
+            self.function("onMessage").map(|function| function.lines.clone()).unwrap_or_default();
         let selects = |code: &str| code.contains("case ") || code.contains("type ==");
         self.lines[lines].iter().any(|line| selects(line.code) && line.code.contains(QUOTES))
     }
@@ -105,7 +106,8 @@ impl<'a> Source<'a> {
         let mut paths = VecDeque::from([vec![start.clone()]]);
         std::iter::from_fn(move || {
             let path = paths.pop_front()?;
-            let names = self.lines[path.last()?.lines.clone()].iter().flat_map(|it| words(it.code));
+            let names =
+                self.lines[path.last()?.lines.clone()].iter().flat_map(|line| words(line.code));
             for (_, name) in names.filter(|(_, name)| seen.insert(*name)) {
                 if let Some(function) = self.function(name) {
                     paths.push_back([&path[..], std::slice::from_ref(function)].concat());
@@ -119,13 +121,17 @@ impl<'a> Source<'a> {
     pub(super) fn reachable(&self, input: &Input) -> Vec<&'a str> {
         let Some(handler) = self.handler(input) else { return Vec::new() };
         let indices =
-            self.paths(&handler).filter_map(|mut path| path.pop()).flat_map(|it| it.lines);
+            self.paths(&handler).filter_map(|mut path| path.pop()).flat_map(|span| span.lines);
         indices.map(|index| self.lines[index].code).collect()
     }
 
     /// Whether the student has written or changed this code. A new layout is no change.
     pub(super) fn is_changed(&self, span: &Span<'_>) -> bool {
         !self.squeezed_starter.contains(&squeezed(&self.lines[span.lines.clone()]))
+    }
+
+    pub(super) fn is_changed_line(&self, index: usize) -> bool {
+        !self.squeezed_starter.contains(&squeezed(&self.lines[index..=index]))
     }
 
     /// Whether a function or a branch has no statement, like a gap in the starter.

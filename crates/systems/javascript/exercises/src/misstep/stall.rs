@@ -122,7 +122,7 @@ fn last_dead_end(turns: &Turns, start: usize) -> Option<Finding> {
         turn.sent.iter().any(|message| !is_refusal(message)) || turn.after.decided().is_some()
     };
     let mut dead_ends =
-        by_type(turns, start).into_iter().rev().filter(|it| !it.iter().any(goes_on));
+        by_type(turns, start).into_iter().rev().filter(|indices| !indices.iter().any(goes_on));
     dead_ends.find_map(|indices| {
         if turns.all[indices[0]].message()?.is_reply() {
             ignored_quorum(turns, &indices)
@@ -149,7 +149,8 @@ fn unanswered(turns: &Turns, index: usize) -> Option<Finding> {
 /// Of these turns with replies of one type, the first after which a server had most, if those are a
 /// majority. The reply to a heartbeat comes last.
 fn ignored_quorum(turns: &Turns, indices: &[usize]) -> Option<Finding> {
-    let is_news = |index: usize| turns.all[index].message().is_some_and(|it| !it.is_background());
+    let is_news =
+        |index: usize| turns.all[index].message().is_some_and(|reply| !reply.is_background());
     let counted = indices.iter().rev().map(|index| (*index, repliers(turns, *index)));
     let (index, repliers) =
         counted.max_by_key(|(at, repliers)| (repliers.count(), is_news(*at)))?;
@@ -190,16 +191,17 @@ fn repliers(turns: &Turns, index: usize) -> NodeSet {
     for turn in std::iter::once(last).chain(turns.earlier(index).map(|(_, turn)| turn)) {
         if let Some(request) = turn.sent.iter().find(|message| !message.is_reply()) {
             let reply = last.message().and_then(round);
-            let is_late = reply.is_some_and(|reply| round(request).is_some_and(|it| it != reply));
+            let is_late =
+                reply.is_some_and(|reply| round(request).is_some_and(|asked| asked != reply));
             return if is_late { NodeSet::default() } else { repliers };
         }
         if turn.is_start() {
             break;
         }
         if let Input::Message { from, message, .. } = &turn.input
-            && last
-                .message()
-                .is_some_and(|it| it.kind() == message.kind() && round(it) == round(message))
+            && last.message().is_some_and(|reply| {
+                reply.kind() == message.kind() && round(reply) == round(message)
+            })
             && !is_refusal(message)
         {
             repliers.insert(*from);
@@ -227,7 +229,8 @@ fn replies_to_itself(turns: &Turns, index: usize) -> Option<Finding> {
 
 /// No server sends anything to another, although one leads, or has had a request or a timeout.
 fn sends_nothing(turns: &Turns) -> Option<Finding> {
-    let tells_server = |turn: &Turn| turn.receivers.iter().any(|it| turns.servers.contains(&it));
+    let tells_server =
+        |turn: &Turn| turn.receivers.iter().any(|node| turns.servers.contains(&node));
     if turns.all.iter().any(tells_server) || turns.servers.len() == 1 {
         return None;
     }
@@ -278,7 +281,8 @@ fn ignored_type(turns: &Turns) -> Option<Finding> {
         turn.has_no_effect() && turn.message().is_some_and(|message| !message.is_reply())
     };
     let types = by_type(turns, 0);
-    let index = types.iter().rfind(|it| 1 < it.len() && it.iter().all(is_ignored))?[0];
+    let index =
+        types.iter().rfind(|indices| 1 < indices.len() && indices.iter().all(is_ignored))?[0];
     let turn = &turns.all[index];
     let (server, kind) = (turns.name(turn.server), turn.input.subject());
     let mistake = format!("{server} received {kind}, which had no effect.");
