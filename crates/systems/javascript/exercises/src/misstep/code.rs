@@ -291,9 +291,9 @@ mod tests {
 
     #[test]
     fn marks_the_innermost_changed_function() {
-        let starter = "function onMessage() {\n  a();\n}\nfunction a() {\n  // TODO\n}\n\
+        let starter = "function onMessage() {\n  a();\n}\nfunction a() {\n  // A gap\n}\n\
                        function b(id) {\n  votedFor = id;\n}";
-        let code = starter.replace("// TODO", "b(1);");
+        let code = starter.replace("// A gap", "b(1);");
         let in_a = Some(("onMessage 1-3, a 4-6".to_owned(), 5));
         assert_eq!(guess_with_starter(&code, starter), in_a);
         assert_eq!(guess_with_starter(&code.replace(" = id;", "=id // Mine"), starter), in_a);

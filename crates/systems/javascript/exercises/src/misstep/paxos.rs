@@ -186,7 +186,22 @@ fn proposes_other_value(turns: &Turns, index: usize) -> Option<Finding> {
     let server = turns.name(turn.server);
     let mistake = format!("{server} proposed {value} in ballot {ballot}, although {objection}.");
     let question = "Did the promises report that value, and how did the proposer choose among what they reported?";
-    Some(Finding { turn: index, mistake, question, clue: Clue::Sent(message.clone()) })
+    // A proposer that was told the value has chosen badly. Any other has gone on too early.
+    let clue = match earlier < ballot && was_told(turns, index, &ballot, &other) {
+        true => Clue::Chose(message.clone()),
+        false => Clue::Sent(message.clone()),
+    };
+    Some(Finding { turn: index, mistake, question, clue })
+}
+
+/// Whether a promise for this ballot has reported a value to the server of a turn, by its end.
+fn was_told(turns: &Turns, index: usize, ballot: &Ballot, value: &Json) -> bool {
+    let own = turns.earlier(index).map(|(_, turn)| turn).chain([&turns.all[index]]);
+    own.filter_map(Turn::message).any(|message| {
+        let is_promise = message.is_reply() && Ballot::of(message).as_ref() == Some(ballot);
+        // A number could be part of a ballot.
+        is_promise && value.as_u64().is_none() && message.body().contains(value.as_str())
+    })
 }
 
 /// The proposer of the turn with this index has used its ballot for the value `other` before a

@@ -144,10 +144,16 @@ fn wrong_values_are_blamed_on_their_source() {
             marked: ("chooseValue", "function chooseValue("),
         },
         Bug {
-            edits: &[("proposal of promises", "proposal in promises")],
+            edits: &[("chooseValue();", "waiting[0].value;")],
             schedule: "A late proposer",
             mistake: "although a majority had accepted A in ballot 11.",
             marked: ("onPromise", "sendToAll("),
+        },
+        Bug {
+            edits: &[("proposal of promises", "proposal in promises")],
+            schedule: "A late proposer",
+            mistake: "although a majority had accepted A in ballot 11.",
+            marked: ("chooseValue", "function chooseValue("),
         },
         Bug {
             edits: &[
@@ -199,7 +205,7 @@ fn false_report_does_not_blame_the_acceptor() {
         ],
         schedule: "A late proposer",
         mistake: "although a majority had accepted A in ballot 11.",
-        marked: ("onPromise", "sendToAll("),
+        marked: ("chooseValue", "function chooseValue("),
     };
     assert_explained("paxos/paxos", &[bug]);
 }
