@@ -99,6 +99,33 @@ fn failures_of(scene: &Scene) -> Vec<String> {
     failures
 }
 
+#[test]
+fn names_are_whole_and_placed_alike() {
+    let mut run = playground::start("etcd").unwrap();
+    let names = ["Frankfurt", "Dublin", "Stockholm", "checkout", "billing"];
+    for (id, name) in ["s1", "s2", "s3", "c1", "c2"].into_iter().zip(names) {
+        run.names.set(id, name).unwrap();
+    }
+    let mut sim = Sim::open(&run);
+    sim.seek(Seek::SavedPosition);
+    let scene = sim.frame().scene;
+    for (width, height) in [(770.0, 420.0), DESKTOP] {
+        for arrange in [layout::arrange, layout::tree::arrange] {
+            let layout = arrange(&scene, width, height);
+            let mut inside = 0;
+            for placement in &layout.placements {
+                let actor = scene.actor(placement.id).unwrap();
+                assert_eq!(defect(actor, &layout), None);
+                assert!(placement.label.lines.iter().all(|line| !line.text.contains('…')));
+                let text = placement.inscription(actor).map(|inscription| inscription.main.0);
+                assert_ne!(text, actor.display_name.get(..1));
+                inside += usize::from(text == Some(&actor.display_name));
+            }
+            assert!([0, names.len()].contains(&inside), "{inside} names are inside at {width}");
+        }
+    }
+}
+
 /// The texts of the simple player at the playhead: the picture, the caption, the strip, the diagram
 /// and "Why?".
 fn texts(sim: &mut Sim) -> Vec<String> {

@@ -339,11 +339,17 @@ impl Placement {
         }
         let has_mark = !actor.mark.is_empty() && !actor.lifecycle.is_down();
         let centred = |text| shapes::centred_name(text, self.centre, radius);
-        let size = name::size_in_body(actor, self.body);
+        let size = name::size_in_body(actor, self.body).filter(|_| !self.label.has_name);
         if actor.is_named() && size.is_none() {
-            // The label has the name. A small body leaves its mark to the label too.
-            let shows_mark = has_mark && !self.body.is_small();
-            let text = if shows_mark { &actor.mark } else { name::monogram(&actor.display_name) };
+            // A small body leaves its mark to the label.
+            let text = if has_mark && !self.body.is_small() {
+                &actor.mark
+            } else if self.label.has_name {
+                // A first letter beside the whole name would read as a name that is cut off.
+                name::suffix(&actor.display_name)?
+            } else {
+                name::monogram(&actor.display_name)
+            };
             return alone(text, centred(text));
         }
         let name = actor.shown_name();

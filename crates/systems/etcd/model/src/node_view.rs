@@ -88,7 +88,7 @@ fn storage_view(world: &World<Cluster>, observed: &Observations, id: NodeId) -> 
         used_links: world.etcd().client_ids().iter().map(|it| (it.0, Usage::Control)).collect(),
         shape: Some(Shape::Card),
         caption: [&written, &fencing].iter().collect(),
-        state: vec![state_line(written, Tone::Plain), state_line(fencing, Tone::Plain)],
+        state: vec![StateLine::plain(written), state_line(fencing, Tone::Plain)],
         ..NodeView::plain("Storage")
     }
 }

@@ -29,7 +29,8 @@ pub(crate) fn client(world: &World<Cluster>, client: Option<&kv_server::Client>)
         }
         (Phase::Pending { request, server, .. }, _) => {
             let (operation, server) = (request.operation, world.display_name(*server));
-            let state = vec![line(operation.to_string()), line(format!("waiting for {server}"))];
+            let waiting = StateLine::plain(format!("waiting for {server}"));
+            let state = vec![line(operation.to_string()), waiting];
             view(Tone::Warning, format!("{} → {server}", operation.short()), state)
         }
         (Phase::Idle, Some((operation, outcome))) => {

@@ -2,16 +2,13 @@
 
 use protocol::{Micros, NodeId};
 use raft::{Entry, Raft, Role};
-use scene::{StateLine, Tone, VoteMark, clip};
+use scene::{StateLine, Tone, VoteMark};
 use sim::World;
 use system_api::Cluster;
 use view_model::NodeView;
 
 use crate::has_raft::{HasRaft, disk, server};
 use crate::quorum;
-
-/// The maximum length of a state line beside a node, in characters.
-const STATE_MAX: usize = 20;
 
 /// Appearance of a server, running or not.
 pub fn node_view<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> NodeView {
@@ -45,7 +42,7 @@ fn server_view<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> NodeVi
         caption,
         votes,
         gauge,
-        state: progress.into_iter().chain(activity.map(line)).collect(),
+        state: progress.into_iter().chain(activity.map(StateLine::plain)).collect(),
         tally: quorum::tally::<T>(raft),
         ..NodeView::plain(role)
     }
@@ -95,12 +92,8 @@ fn down_view<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> NodeView {
     // Once the log has an entry of this term, the election is over and the vote no longer matters.
     let is_decided = raft::log::last(&disk.log).term == disk.term;
     let vote = voted_for(world, disk.voted_for.filter(|_| !is_decided));
-    let state = [caption.clone()].into_iter().chain(vote).map(line).collect();
+    let state = [caption.clone()].into_iter().chain(vote).map(StateLine::plain).collect();
     NodeView { caption: caption.into(), state, ..view("Down") }
-}
-
-fn line(text: String) -> StateLine {
-    StateLine::plain(clip(text, STATE_MAX))
 }
 
 /// An entry in a cell of the log.

@@ -12,8 +12,8 @@ use rows::{Content, Density, Rank, Row};
 use scene::geometry::{Point, Rect, clamp, to_f64};
 use scene::{Actor, Gauge, Scene, Tally, Tone};
 
-use super::Anchor;
 use super::cell::{Align, Cell};
+use super::{Anchor, name};
 use crate::measure::{self, Face};
 use crate::shapes::SIZE_MIN;
 
@@ -41,6 +41,8 @@ pub struct Label {
     pub gauge: Option<GaugeBar>,
     /// The time limits of the list entries.
     pub bars: Vec<EntryBar>,
+    /// Whether it begins with the display name, which the body then leaves out.
+    pub has_name: bool,
     /// Whether an alert, a gauge, a chip or a tally is omitted for lack of space.
     pub omits_key_line: bool,
     /// The bounding box of the whole label.
@@ -154,18 +156,18 @@ impl GaugeBar {
 }
 
 /// Lays out the label of an actor.
-pub(super) fn lay_out(scene: &Scene, actor: &Actor, cell: &Cell) -> Label {
+pub(super) fn lay_out(scene: &Scene, actor: &Actor, cell: &Cell, names: name::Place) -> Label {
     let space = cell.text;
-    let mut rows = rows::build(scene, actor, cell, Density::Full);
+    let mut rows = rows::build(scene, actor, cell, names, Density::Full);
     if space.height < height(&rows, 0.0) {
-        rows = rows::build(scene, actor, cell, Density::Compact);
+        rows = rows::build(scene, actor, cell, names, Density::Compact);
     }
     let key_lines = |rows: &[Row]| {
         rows.iter().filter(|it| (Rank::Alert..=Rank::Tally).contains(&it.rank)).count()
     };
     let all_key_lines = key_lines(&rows);
     if !shorten(&mut rows, space.height, Rank::Chip) {
-        rows = rows::build(scene, actor, cell, Density::Minimal);
+        rows = rows::build(scene, actor, cell, names, Density::Minimal);
         shorten(&mut rows, space.height, Rank::Role);
     }
     let (full, tight) = (height(&rows, 0.0), height(&rows, 1.0));
@@ -176,7 +178,11 @@ pub(super) fn lay_out(scene: &Scene, actor: &Actor, cell: &Cell) -> Label {
         Align::Middle => space.y + spare / 2.0,
         Align::Bottom => space.y + spare,
     };
-    let mut label = Label { omits_key_line: key_lines(&rows) < all_key_lines, ..Label::default() };
+    let mut label = Label {
+        has_name: names.is_label_of(actor, cell.body),
+        omits_key_line: key_lines(&rows) < all_key_lines,
+        ..Label::default()
+    };
     let mut bounds: Option<Rect> = None;
     for row in rows {
         let area = Rect::new(space.x, y, space.width, row.content.height(tightness));

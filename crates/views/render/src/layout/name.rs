@@ -1,6 +1,6 @@
-//! Fits the display name of a node into its body, or else into the width of its label.
+//! Fits the display names of a picture into the bodies, or else into the width of the labels.
 
-use scene::{Actor, Shape, Tone};
+use scene::{Actor, ActorId, Scene, Shape, Tone};
 
 use super::{Body, Emphasis};
 use crate::measure::{self, Face};
@@ -15,7 +15,31 @@ pub(super) const LINE_MIN: f64 = 15.0;
 /// A smaller name is easier to read in the label.
 const SIZE_IN_BODY_MIN: f64 = 13.0;
 
-/// The font size of a display name in this body. `None` if the name belongs in the label.
+/// Where the names of a picture are. A reader looks for all of them in the same place.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Place {
+    Bodies,
+    Labels,
+}
+
+impl Place {
+    /// The bodies, if each has room for its name. A card has its label inside, and so does not count.
+    pub(super) fn of(scene: &Scene, mut bodies: impl Iterator<Item = (ActorId, Body)>) -> Self {
+        let is_too_small = |(id, body): (ActorId, Body)| {
+            let named = scene.actor(id).filter(|actor| actor.is_named() && !actor.is_hidden);
+            matches!(body, Body::Node { .. })
+                && named.is_some_and(|actor| size_in_body(actor, body).is_none())
+        };
+        if bodies.any(is_too_small) { Self::Labels } else { Self::Bodies }
+    }
+
+    /// Whether the label of a node with this body begins with a display name.
+    pub(super) fn is_label_of(self, actor: &Actor, body: Body) -> bool {
+        actor.is_named() && (self == Self::Labels || matches!(body, Body::Card(_)))
+    }
+}
+
+/// The font size of a display name in this body. `None` if it has no room.
 pub(super) fn size_in_body(actor: &Actor, body: Body) -> Option<f64> {
     let Body::Node { radius } = body else { return None };
     if !actor.value.is_empty() {
@@ -37,18 +61,15 @@ pub(super) fn size_within(actor: &Actor, radius: f64) -> Option<f64> {
     (SIZE_IN_BODY_MIN <= size).then_some(size)
 }
 
-/// What stands for a name in a body that is too small for it: the `A` of `worker A`, or else its
-/// first letter.
-pub(super) fn monogram(name: &str) -> &str {
-    match name.rsplit_once(' ') {
-        Some((_, last)) if last.chars().count() <= 2 => last,
-        _ => &name[..name.chars().next().map_or(0, char::len_utf8)],
-    }
+/// The `A` of `worker A`, which tells a node from its like.
+pub(super) fn suffix(name: &str) -> Option<&str> {
+    let (_, last) = name.rsplit_once(' ')?;
+    (last.chars().count() <= 2).then_some(last)
 }
 
-/// Whether the label of a node with this body begins with a display name.
-pub(super) fn is_in_label(actor: &Actor, body: Body) -> bool {
-    actor.is_named() && size_in_body(actor, body).is_none()
+/// What stands for a name that has no room anywhere: its suffix, or else its first letter.
+pub(super) fn monogram(name: &str) -> &str {
+    suffix(name).unwrap_or_else(|| &name[..name.chars().next().map_or(0, char::len_utf8)])
 }
 
 /// The name of a node that is down recedes with it.

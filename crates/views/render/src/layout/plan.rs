@@ -10,8 +10,8 @@ use super::partition::PartitionLayout;
 use super::route::Routes;
 use super::tiling::Part;
 use super::{
-    Layout, Placement, Title, counter, enlarge, in_place, label, links, motion, region, ring, sets,
-    sides,
+    Layout, Placement, Title, counter, enlarge, in_place, label, links, motion, name, region, ring,
+    sets, sides,
 };
 
 /// The positions of the nodes of a cluster on a stage of a given size.
@@ -73,9 +73,11 @@ impl LayoutPlan {
     /// Lays out a scene with this plan.
     pub fn lay_out(&self, scene: &Scene) -> Layout {
         let Arrangement { zoom, titles, cells, routes } = &self.arrangement;
+        let names = name::Place::of(scene, cells.iter().map(|cell| (cell.id, cell.body)));
         let placement = |cell: &Cell| {
             let Cell { id, centre, body, frame, is_framed, .. } = *cell;
-            let label = label::lay_out(scene, scene.actor(id).filter(|it| !it.is_hidden)?, cell);
+            let label =
+                label::lay_out(scene, scene.actor(id).filter(|it| !it.is_hidden)?, cell, names);
             Some(Placement { id, centre, body, label, frame, is_framed })
         };
         let mut layout = Layout {

@@ -8,7 +8,7 @@ use etcd::{
 };
 use mvcc::Bytes;
 use protocol::NodeId;
-use scene::{Tone, Usage};
+use scene::{StateLine, Tone, Usage};
 use sim::World;
 use system_api::Cluster;
 use view_model::NodeView;
@@ -201,7 +201,8 @@ pub(super) fn view(world: &World<Cluster>, observed: &Observations, id: NodeId) 
     });
     let lines = [
         (!detail.is_empty()).then(|| state_line(detail, tone)),
-        connection.map(|it| state_line(it, Tone::Plain)),
+        // It may have a display name, which the layout wraps and never cuts.
+        connection.map(StateLine::plain),
     ];
     let state: Vec<_> = lines.into_iter().flatten().collect();
     let caption = state.iter().map(|line| &line.text).collect();

@@ -30,12 +30,14 @@ pub(super) fn running(
         Some(recipe) => (recipe_step(&recipe.state), None),
         None => (last_result(observed, node).map(line), watch_line(world, node, client)),
     };
+    // The connection may have a display name, which the layout wraps and never cuts.
+    let last = last.map_or_else(|| StateLine::plain(connection.clone()), line);
     let is_connected = client.state() == SessionState::Connected && client.recipe().is_none();
     let reply = is_connected.then(|| format::last_reply(observed, node)).flatten();
     NodeView {
         tone: Some(tone),
         headline: client.recipe().map_or("", |_| role).to_owned(),
-        state: activity.into_iter().chain([line(last.unwrap_or(connection.clone()))]).collect(),
+        state: activity.into_iter().chain([last]).collect(),
         caption: reply.unwrap_or(connection).into(),
         ..NodeView::plain(role)
     }

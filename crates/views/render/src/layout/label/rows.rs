@@ -68,10 +68,16 @@ impl Content {
     }
 }
 
-pub(super) fn build(scene: &Scene, actor: &Actor, cell: &Cell, density: Density) -> Vec<Row> {
+pub(super) fn build(
+    scene: &Scene,
+    actor: &Actor,
+    cell: &Cell,
+    names: name::Place,
+    density: Density,
+) -> Vec<Row> {
     let role_lines_max = if density == Density::Minimal { 1 } else { LINES_MAX };
     let mut rows = Rows { all: Vec::with_capacity(4), width: cell.text.width, role_lines_max };
-    if name::is_in_label(actor, cell.body) {
+    if names.is_label_of(actor, cell.body) {
         rows.name(actor, cell, density);
     }
     match cell.body {

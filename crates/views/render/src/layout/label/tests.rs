@@ -5,7 +5,7 @@ use scene::{Actor, Scene, StateLine};
 
 use super::{Label, lay_out};
 use crate::layout::cell::{Align, Cell};
-use crate::layout::{Anchor, Body};
+use crate::layout::{Anchor, Body, name};
 use crate::measure;
 use crate::shapes::SIZE_MIN;
 
@@ -20,7 +20,7 @@ fn label(text: Rect) -> Label {
     let (centre, body) = (Point::default(), Body::Node { radius: 20.0 });
     let (anchor, align) = (Anchor::Middle, Align::Top);
     let cell = Cell { id: 0, frame: text, is_framed: false, centre, body, text, anchor, align };
-    lay_out(&Scene::default(), &actor, &cell)
+    lay_out(&Scene::default(), &actor, &cell, name::Place::Bodies)
 }
 
 fn areas() -> impl Iterator<Item = Rect> {

@@ -33,14 +33,17 @@ pub(super) fn placements(
         frame: Rect::square(position.centre, position.radius).union(&position.label),
         is_framed: false,
     };
-    let names = server_names::lay_out(scene, frame, texts);
-    let servers = frame.servers.iter().zip(names).map(|(position, name)| place(position, name));
+    let positions = frame.servers.iter().chain(&frame.clients);
+    let bodies = positions.map(|position| (position.id, Body::Node { radius: position.radius }));
+    let names = name::Place::of(scene, bodies);
+    let labels = server_names::lay_out(scene, frame, texts, names);
+    let servers = frame.servers.iter().zip(labels).map(|(position, name)| place(position, name));
     let mut clients = frame.clients.clone();
     let is_client = |id| scene.actor(id).is_some_and(|actor| actor.group == Group::Client);
     clients.order_by_key(|position| (!is_client(position.id), position.id));
     let clients = clients.iter().filter_map(|position| {
         let state = State::new(scene, panel, frame, scene.actor(position.id)?);
-        Some(place(position, state.label(position, frame.label_anchor())))
+        Some(place(position, state.label(position, frame.label_anchor(), names)))
     });
     servers.chain(clients).collect()
 }
@@ -207,10 +210,10 @@ impl<'a> State<'a> {
     }
 
     /// The display name, the role, an alert, the gauge, and as many details as fit.
-    fn label(&self, position: &ActorPosition, anchor: Anchor) -> Label {
+    fn label(&self, position: &ActorPosition, anchor: Anchor, names: name::Place) -> Label {
         let area = position.label;
         let mut writer = LabelWriter::new(area, anchor);
-        if name::is_in_label(self.actor, Body::Node { radius: position.radius }) {
+        if names.is_label_of(self.actor, Body::Node { radius: position.radius }) {
             writer.name_above_role(self.actor);
         }
         let emphasis = match self.tone {

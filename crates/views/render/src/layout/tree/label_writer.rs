@@ -69,6 +69,7 @@ impl LabelWriter {
         for line in lines {
             self.add(line, face, size.max(SIZE_MIN), name::emphasis(actor), name::LINE_MIN);
         }
+        self.label.has_name = !self.label.lines.is_empty();
     }
 
     /// The same above a role, which keeps its room.

@@ -16,13 +16,18 @@ const WIDTHS: [f64; 7] = [210.0, 120.0, 100.0, 76.0, 60.0, 48.0, 36.0];
 const LINES_MAX: usize = 3;
 
 /// The label of each server. It is empty if not even the start of its name finds room.
-pub(super) fn lay_out(scene: &Scene, frame: &Frame, texts: &[TreeText]) -> Vec<Label> {
+pub(super) fn lay_out(
+    scene: &Scene,
+    frame: &Frame,
+    texts: &[TreeText],
+    names: name::Place,
+) -> Vec<Label> {
     let bodies = frame.servers.iter().map(|server| Rect::square(server.centre, server.radius));
     let mut taken: Vec<Rect> = bodies.chain(texts.iter().map(TreeText::bounds)).collect();
     let mut labels = Vec::new();
     for server in &frame.servers {
         let body = Body::Node { radius: server.radius };
-        let actor = scene.actor(server.id).filter(|actor| name::is_in_label(actor, body));
+        let actor = scene.actor(server.id).filter(|actor| names.is_label_of(actor, body));
         let label = actor.and_then(|actor| place(actor, server, frame, &taken));
         // Two names in a row must not read as one.
         let widened = |area: Rect| Rect { x: area.x - GAP, width: area.width + 2.0 * GAP, ..area };
@@ -47,7 +52,10 @@ fn place(actor: &Actor, server: &ActorPosition, frame: &Frame, taken: &[Rect]) -
     let is_whole =
         |width: &f64| name::lines(&actor.display_name, *width, usize::MAX).0.len() <= LINES_MAX;
     let whole = widths.into_iter().filter(is_whole).map(|width| (width, LINES_MAX));
-    for (width, lines_max) in whole.chain(widths.map(|width| (width, 1))) {
+    // A name is better whole in the body than truncated beside it.
+    let needs_label = name::size_within(actor, server.radius).is_none();
+    let truncated = widths.into_iter().filter(|_| needs_label).map(|width| (width, 1));
+    for (width, lines_max) in whole.chain(truncated) {
         let write = |area: Rect| {
             let mut writer = LabelWriter::new(area, Anchor::Middle);
             writer.name(actor, lines_max);
