@@ -14,6 +14,9 @@ pub struct RequestStatus {
     pub text: Sentence,
     /// When the reply came, in microseconds.
     pub ended_us: Option<u64>,
+    /// Whether the text has what was read or written. Any other reply is a note of the client.
+    pub(crate) has_result: bool,
+    pub(crate) has_succeeded: bool,
 }
 
 /// Matches commands with requests. A busy client queues its commands, and sends them in order.
@@ -172,8 +175,18 @@ impl RequestFollower {
     pub(crate) fn status(&self, world: &World<Cluster>) -> Option<RequestStatus> {
         let request = self.requests.iter().find(|it| it.step == self.last_intervention)?;
         Some(match request.ending() {
-            Some(ending) => RequestStatus { text: ending.text(), ended_us: Some(ending.at.0) },
-            None => RequestStatus { text: request.waiting(world), ended_us: None },
+            Some(ending) => RequestStatus {
+                text: ending.text(),
+                ended_us: Some(ending.at.0),
+                has_result: ending.result.is_some(),
+                has_succeeded: ending.has_succeeded,
+            },
+            None => RequestStatus {
+                text: request.waiting(world),
+                ended_us: None,
+                has_result: false,
+                has_succeeded: false,
+            },
         })
     }
 

@@ -3,11 +3,12 @@
 use run_format::check::{TEXT_MAX, clean_text};
 use run_format::{Action, Authorship, DisplayNames, Intervention, SavedRun, Suspension, Trigger};
 use system_api::SystemRef;
-use view_model::{Finding, Narration, NarrationKind, Outcome};
+use view_model::{Finding, LaneClaim, Narration, NarrationKind, Outcome};
 
 use super::is_own_command;
 use crate::input::control::Seek;
 use crate::input::error::OpenError;
+use crate::observe::request::RequestStatus;
 use crate::simulation::Simulation;
 
 /// The times after a request at which its reply is looked for, in microseconds. After the last, a stop
@@ -59,14 +60,16 @@ pub(super) fn of_last_commands(
     {
         first.trigger = Trigger::At(at_us);
     }
-    let changes_nothing = outcome.is_some_and(|outcome| outcome.changes_nothing());
-    if let Some(reply) = reply(&mut simulation, at_us) {
-        // That the cluster stays as it is, is no outcome of a request. Its reply is.
-        if changes_nothing {
+    let outcome = outcome.cloned();
+    if let Some((reply_us, reply)) = reply(&mut simulation, at_us) {
+        if outcome.as_ref().is_some_and(|outcome| adds_nothing_to(&reply, outcome)) {
             stops.pop();
         }
-        let index = stops.partition_point(|stop| stop.at_us() <= reply.at_us());
-        stops.insert(index, reply);
+        if !outcome.is_some_and(|outcome| has_note_for(&reply, &outcome)) {
+            let stop = generated_stop(reply_us, &reply.text);
+            let index = stops.partition_point(|earlier| earlier.at_us() <= stop.at_us());
+            stops.insert(index, stop);
+        }
     }
     Ok(Some(stops))
 }
@@ -101,16 +104,35 @@ fn as_what_if(mut run: SavedRun, requests: Vec<Action>) -> (u64, SavedRun) {
     (at_us, run)
 }
 
-/// The stop with the reply to the last command, if that is a client's request.
-fn reply(simulation: &mut Simulation, sent_us: u64) -> Option<Action> {
-    let mut stop = None;
+/// The reply to the last command with the time of its stop, if that command is a client's request.
+fn reply(simulation: &mut Simulation, sent_us: u64) -> Option<(u64, RequestStatus)> {
+    let mut waiting = None;
     for wait_us in REPLY_WAITS_US {
         simulation.seek_through_violations(Seek::To(sent_us + wait_us));
         let status = simulation.request()?;
-        stop = Some(generated_stop(status.ended_us.unwrap_or(sent_us + wait_us), &status.text));
-        if status.ended_us.is_some() {
-            break;
+        if let Some(ended_us) = status.ended_us {
+            return Some((ended_us, status));
         }
+        waiting = Some((sent_us + wait_us, status));
     }
-    stop
+    waiting
+}
+
+/// Whether the outcome of a request says only that the cluster stays as it is, or repeats the reply.
+fn adds_nothing_to(reply: &RequestStatus, outcome: &Outcome) -> bool {
+    if outcome.changes_nothing() || outcome.own_sentence.as_ref() == Some(&reply.text) {
+        return true;
+    }
+    let has_failed = reply.ended_us.is_some() && !reply.has_succeeded;
+    let is_one_failure = matches!(
+        &outcome.claims()[..],
+        [(_, LaneClaim::Failed(requests, _))] if requests.failed() == 1
+    );
+    has_failed && is_one_failure && outcome.lasting.is_none()
+}
+
+/// Whether a key note has a stop at the reply, and so tells in better words what the client has noted.
+fn has_note_for(reply: &RequestStatus, outcome: &Outcome) -> bool {
+    let mut notes = outcome.findings.iter().filter(|finding| finding.note().is_some());
+    !reply.has_result && notes.any(|note| Some(note.at_us) == reply.ended_us)
 }
