@@ -244,6 +244,7 @@ test("an independent decoder reads the QR code, and its link opens the same mome
     await page.keyboard.press("q");
     const link = await scan(page);
     await screenshot(page, "qr-code");
+    assert.equal(Math.round((await page.locator(".qr-code").boundingBox()).height), 1080, "it fills the screen");
     assert.ok(link.startsWith(`${synod.server.url}#`) && link.length < 200, link);
     const phone = await synod.openPage({ hash: link.split("#")[1], size: SIZES.phone });
     await eventually.equal(() => api(phone).digest(), await api(page).digest());

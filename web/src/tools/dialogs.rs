@@ -437,7 +437,7 @@ impl Dialogs {
                 let (is_manual, has_leader) = (run.is_manual(), system.has_leader);
                 ("Play until", "", html! { <PlaybackOptions {is_manual} {has_leader} {intent} /> })
             }
-            Dialog::Qr { url } => ("Continue on your phone", "qr", qr::qr_code(url.as_deref())),
+            Dialog::Qr { url } => return Some(qr::content(url.as_deref())),
             Dialog::Rename => ("Rename nodes", "small", rename::view(pane, notice, intent)),
             Dialog::Earlier | Dialog::Menu { .. } | Dialog::Partition | Dialog::Share => {
                 return None;
