@@ -25,6 +25,8 @@ pub(super) enum Kind {
     Scenario,
     Exercise,
     Playground,
+    /// The form that names the nodes.
+    Names,
     /// An entry of the glossary.
     Term,
 }
@@ -56,6 +58,7 @@ impl Index {
         index.add(Kind::Scenario, cards.iter().map(|card| of_scenario(&card.scenario)));
         index.add(Kind::Exercise, exercises.iter().map(of_exercise));
         index.add(Kind::Playground, catalog::LISTINGS.iter().map(of_playground));
+        index.add(Kind::Names, std::iter::once(of_names()));
         index.add(Kind::Term, glossary::entries().iter().map(of_term));
         index
     }
@@ -130,6 +133,12 @@ fn of_playground(system: &catalog::Listing) -> Document {
         "sandbox chaos",
         &format!("{} free play random faults", system.title),
     )
+}
+
+/// Synod knows no sites, so whoever looks for them wants names.
+fn of_names() -> Document {
+    let title = "Name the nodes: data centre, data center, datacentre, datacenter, region, zone";
+    Document::new(title, "rename site city location availability", "")
 }
 
 fn of_term(entry: &GlossaryEntry) -> Document {

@@ -8,8 +8,11 @@ use super::scenarios::Overline;
 use super::{GalleryProps, SEARCH_FIELD, exercises, lessons, scenarios};
 use crate::ports::document;
 use crate::tools::dialogs::glossary::definition;
-use crate::ui::intent::{DialogIntent, Intent, ToolIntent, WorkbenchIntent};
-use crate::ui::widgets::playground_link;
+use crate::ui::intent::{DialogAction, DialogIntent, Intent, ToolIntent, WorkbenchIntent};
+use crate::ui::widgets::{on_action, playground_link};
+
+const NAMES_HINT: &str =
+    "Call a server “Frankfurt”, and cut it off. Every playground has this under Cluster.";
 
 pub(super) fn view(results: &Results, props: &GalleryProps) -> Html {
     let query = props.query.trim();
@@ -39,6 +42,7 @@ pub(super) fn open_best(results: &Results, props: &GalleryProps) -> Option<Inten
         Kind::Scenario => Some(Intent::Tool(ToolIntent::Scenario(index))),
         Kind::Exercise => Some(WorkbenchIntent::Open(props.exercises[index].id.clone()).into()),
         Kind::Playground => Some(Intent::open_playground(LISTINGS[index].name)),
+        Kind::Names => Some(Intent::of(DialogAction::Rename)),
         Kind::Term => None,
     }
 }
@@ -74,6 +78,7 @@ fn group(Group { kind, indices }: &Group, props: &GalleryProps) -> Html {
         Kind::Scenario => ("Scenarios", 4),
         Kind::Exercise => ("Exercises", 3),
         Kind::Playground => ("Playgrounds", LISTINGS.len()),
+        Kind::Names => ("Data centres and regions", 1),
         Kind::Term => ("Glossary", 3),
     };
     let (best, others) = indices.split_at(indices.len().min(shown));
@@ -103,6 +108,15 @@ fn list(kind: Kind, indices: &[usize], props: &GalleryProps) -> Html {
             let links =
                 systems.map(|system| playground_link(system.name, system.title, "button", intent));
             html! { <div class="button-row">{ for links }</div> }
+        }
+        Kind::Names => {
+            let onclick = on_action(DialogAction::Rename, intent);
+            html! {
+                <div class="button-row">
+                    <button type="button" class="button" {onclick}>{ "Name the nodes…" }</button>
+                    <p>{ NAMES_HINT }</p>
+                </div>
+            }
         }
         Kind::Term => {
             let entries = glossary::entries();

@@ -28,6 +28,7 @@ impl Gallery {
             Kind::Lesson => self.lessons[index].deck.title.as_str(),
             Kind::Scenario => &self.cards[index].scenario.title,
             Kind::Exercise => &self.exercises[index].title,
+            Kind::Names => "Names",
             Kind::Term => glossary::entries()[index].term,
         };
         let groups = results.groups.into_iter().filter(|it| it.kind == kind);
@@ -61,6 +62,15 @@ fn best_result_is_the_expected_one() {
         assert!(titles.first().is_some_and(|it| it.starts_with(expected)), "{query}: {titles:?}");
     }
     assert_eq!(gallery.index.search("election tree").groups[0].kind, Kind::Scenario);
+}
+
+#[test]
+fn sites_lead_to_the_names() {
+    let gallery = Gallery::new();
+    for query in ["data centre", "data centers", "datacenter", "region", "zone", "rename"] {
+        let results = gallery.index.search(query);
+        assert_eq!((results.groups[0].kind, results.similar_query), (Kind::Names, None), "{query}");
+    }
 }
 
 #[test]
