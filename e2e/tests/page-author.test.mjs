@@ -162,6 +162,33 @@ test("Present in a playground leads to the editor, and so does a click on a capt
   await page.done();
 });
 
+test("a story with named nodes continues on a new slide, where its partition can be healed", async () => {
+  const page = await synod.openPage({ hash: "play=etcd", isSimple: true });
+  await api(page).pause();
+  await api(page).seek(3_500_000);
+  if (!(await page.isVisible("#cluster-names"))) {
+    await page.click("#cluster-fold");
+  }
+  await page.click("#cluster-names");
+  await page.fill("#rename-selected", "Frankfurt");
+  await page.keyboard.press("Enter");
+  await closed(page);
+  await page.keyboard.press("Shift+A");
+  await page.waitForSelector(".edited-slide");
+  await api(page).inject("partition s1 c1");
+  await page.click("#slide-continue");
+  await page.waitForSelector(".edited-slide >> text=Slide 2 of your talk");
+  await page.waitForSelector("#edited-title:focus");
+  await page.keyboard.type("The recovery");
+  await page.waitForSelector(".heal-wall");
+  assert.deepEqual(await axe(page), []);
+  await page.click(".bar #do-heal-all");
+  await page.waitForSelector(".heal-wall", { state: "detached" });
+  await page.click("#slide-done");
+  await eventually.deepEqual(() => names(page), ["etcd", "The recovery"]);
+  await page.done();
+});
+
 test("a shared question stops the run by default", async () => {
   const page = await synod.openPage();
   await api(page).open('lab = "raft"\n[[action]]\nat = "5ms"\nask = "Who times out first?"\n');

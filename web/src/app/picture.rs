@@ -15,12 +15,10 @@ use crate::pane::stage::{Picture, Stage};
 use crate::pane::table::grid::reserve_grid;
 use crate::pane::table::logs::{Logs, reserve_logs};
 use crate::pane::table::selection_card;
-use crate::pane::tree::candidate_buttons;
+use crate::pane::tree::{candidate_buttons, main_view_switch};
 use crate::session::open_runs::OpenRuns;
 use crate::tools::dialogs::Dialog;
-use crate::ui::intent::{
-    ComparisonAction, ComparisonIntent, Intent, MainView, ViewAction, ViewIntent, action_info,
-};
+use crate::ui::intent::{ComparisonAction, ComparisonIntent, Intent, MainView, action_info};
 use crate::ui::slot::Slot;
 use crate::ui::widgets::icon_button;
 use crate::workspace::consent::view::Code;
@@ -266,28 +264,6 @@ fn title(pane: &Pane, runs: &OpenRuns, callbacks: &Callbacks) -> Html {
                     intent,
                 ) }
             }
-        </div>
-    }
-}
-
-fn main_view_switch(current: MainView, intent: &Callback<Intent>) -> Html {
-    let button = |view: MainView, label: &'static str| {
-        html! {
-            <button
-                type="button"
-                class="view"
-                title={action_info(ViewAction::Tree).title()}
-                onclick={intent.reform(move |_| Intent::View(ViewIntent::MainView(view)))}
-                aria-pressed={(view == current).to_string()}
-            >
-                { label }
-            </button>
-        }
-    };
-    html! {
-        <div class="views" role="group" aria-label="Main picture">
-            { button(MainView::Tree, "Tree") }
-            { button(MainView::Logs, "Logs") }
         </div>
     }
 }

@@ -14,6 +14,7 @@ use crate::features::timeline::{Footer, Playback};
 use crate::pane::diagram::view::switch;
 use crate::pane::pointer::Drag;
 use crate::pane::tree::candidate_button;
+use crate::tools::dialogs::Dialogs;
 use crate::ui::author_text::dir;
 use crate::ui::intent::{
     DeckIntent, DialogAction, Intent, PageAction, ToolIntent, ViewAction, ViewIntent, action_info,
@@ -82,8 +83,9 @@ impl App {
         let is_told = workspace.pane().data.frame.is_told()
             || workspace.quiz().verdict().is_some()
             || workspace.pane().run.simulation.outcome().is_some();
-        let stall =
-            workspace.captions().diagnosis().filter(|_| !is_told && !self.workspace.is_card());
+        // An author needs its room for the buttons that end the stall.
+        let has_room = !workspace.is_card() && workspace.edited_slide.is_none();
+        let stall = workspace.captions().diagnosis().filter(|_| !is_told && has_room);
         let choices = workspace.quiz().choices();
         let choice = controls::entries()
             .and_then(|part| (part.selection_buttons)(self))
@@ -185,7 +187,9 @@ impl App {
             <>
                 if !workspace.environment.has_audience(&workspace.view) { { self.tree_button() } }
                 { self.code_button() }
-                if has_hint {
+                if workspace.edited_slide.is_some() {
+                    { Dialogs::run_buttons(workspace, &self.callbacks.intent) }
+                } else if has_hint {
                     <p class="bar-hint">
                         <span class="for-mouse">
                             { "Click a node and crash it, or drag a line to cut the network." }

@@ -1,14 +1,14 @@
 //! Composes the bar of the playground, which takes the place of Back and Continue.
 
-use system_api::{Act, ClusterButton};
-use yew::{Html, classes, html};
+use system_api::Act;
+use yew::{Html, html};
 
 use super::App;
-use crate::features::playground::row::{Row, tally};
+use crate::features::playground::row::{Row, cluster_button, tally};
 use crate::features::playground::{experiment, overlay, sizes};
 use crate::features::timeline::speeds;
 use crate::pane::diagram::view::switch;
-use crate::ui::intent::{FaultAction, Intent, PlaybackAction, PlaygroundIntent, ToolAction};
+use crate::ui::intent::{FaultAction, PlaybackAction, ToolAction};
 use crate::ui::widgets::{button, icon_button};
 
 impl App {
@@ -36,6 +36,7 @@ impl App {
                 intent={intent.clone()}
             />
         };
+        let own_buttons = playground.buttons.iter().map(|own| cluster_button(own, pane, intent));
         html! {
             <footer class="playground-bar">
                 <div class="playground-state">
@@ -53,7 +54,7 @@ impl App {
                     }
                     <div class="playground-actions">
                         { self.playground_actions() }
-                        { for playground.buttons.iter().map(|own| self.cluster_button(own)) }
+                        { for own_buttons }
                         if !pane.has_selection() { { self.rules_button() } }
                         { self.lesson_link() }
                     </div>
@@ -97,27 +98,6 @@ impl App {
                     { button(ToolAction::AddToDeck, "", intent) }
                 }
             </>
-        }
-    }
-
-    /// It can be pressed while it is disabled, because a finger gets no tooltip that says why.
-    fn cluster_button(&self, button: &ClusterButton) -> Html {
-        let pane = self.workspace.pane();
-        let id = button.id;
-        let obstacle = pane.run.simulation.faults().commands_of(button).err();
-        let is_lit = pane.lit == Some(Act::Button(id));
-        let pressed = move |_| Intent::Playground(PlaygroundIntent::Button(id));
-        html! {
-            <button
-                type="button"
-                {id}
-                class={classes!("button", "cluster-button", is_lit.then_some("is-lit"))}
-                aria-disabled={obstacle.map(|_| "true")}
-                title={obstacle.unwrap_or(button.help)}
-                onclick={self.callbacks.intent.reform(pressed)}
-            >
-                { button.label }
-            </button>
         }
     }
 

@@ -92,9 +92,9 @@ impl App {
             workbench.map(|workbench| workbench.view(workspace, intent)).unwrap_or_default()
         };
         let is_playground = workspace.playground().is_some();
-        // A script heals its own partitions.
+        // A script heals its own partitions, unless it is being written.
         let has_own_faults = workspace.view.is_simple()
-            && workspace.session.first_change.is_some()
+            && (workspace.session.first_change.is_some() || workspace.edited_slide.is_some())
             && workspace.session.runs.comparison.is_none();
         let overlay = match controls::entries() {
             Some(part) if is_playground || has_own_faults => (part.stage_buttons)(self),

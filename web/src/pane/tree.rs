@@ -1,4 +1,5 @@
-//! The buttons that add a candidate to a tree or make one resign, and the inspection of its nodes.
+//! The buttons that show a tree, add a candidate to it or make one resign, and the inspection of its
+//! nodes.
 
 use scene::{ActorId, Order, Scene, TreeCommand, TreePanel, TreeWatcher};
 use view_model::{Fact, FactGroup, Inspection};
@@ -6,7 +7,7 @@ use yew::{Callback, Html, html};
 
 use super::Pane;
 use super::added_client::next_client_count;
-use crate::ui::intent::{FaultIntent, Intent};
+use crate::ui::intent::{FaultIntent, Intent, MainView, ViewAction, ViewIntent, action_info};
 
 /// A client, with the statement that it would run.
 type Target<'a> = (ActorId, &'a String);
@@ -24,6 +25,29 @@ pub(crate) fn inspect_tree_node(scene: &Scene, id: u64) -> Option<Inspection> {
         groups,
         ..Inspection::default()
     })
+}
+
+/// Chooses between the tree and the logs.
+pub(crate) fn main_view_switch(current: MainView, intent: &Callback<Intent>) -> Html {
+    let button = |view: MainView, label: &'static str| {
+        html! {
+            <button
+                type="button"
+                class="view"
+                title={action_info(ViewAction::Tree).title()}
+                onclick={intent.reform(move |_| Intent::View(ViewIntent::MainView(view)))}
+                aria-pressed={(view == current).to_string()}
+            >
+                { label }
+            </button>
+        }
+    };
+    html! {
+        <div class="views" role="group" aria-label="Main picture">
+            { button(MainView::Tree, "Tree") }
+            { button(MainView::Logs, "Logs") }
+        </div>
+    }
 }
 
 /// Each button acts on the selected client if it can, and otherwise on the one that [`targets`]

@@ -228,7 +228,7 @@ fn shown_rules<'a>(slide: &'a Slide, run: &SavedRun) -> Option<&'a ShownCode> {
 
 /// The runs of a slide, under the title that the slide gives them.
 fn runs_with_heading(slide: &Slide) -> Result<Option<Runs>, String> {
-    let Some(mut runs) = Runs::of(slide)? else { return Ok(None) };
+    let Some(mut runs) = Runs::as_written(slide)? else { return Ok(None) };
     (runs.first.title, runs.first.about) = decks::heading(slide);
     for run in std::iter::once(&mut runs.first).chain(&mut runs.second) {
         run.position = None;

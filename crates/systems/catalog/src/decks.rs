@@ -11,7 +11,7 @@ pub mod tasks;
 
 use playback::Simulation;
 use run_format::deck::{self, Content, Deck, Slide, StripLane, Table};
-use run_format::{Action, SavedRun, file, pair};
+use run_format::{Action, SavedRun, Solution, file, pair};
 use scene::Window;
 use system_api::{Scenario, ThumbnailView};
 use view_model::{Topic, Warning, WarningKind};
@@ -265,8 +265,21 @@ pub struct Runs {
 type Simulations = (Simulation, Option<Simulation>);
 
 impl Runs {
-    /// The runs of a slide; `None` for a title card.
+    /// The runs of a slide as an audience gets them; `None` for a title card. A question before its
+    /// start is not asked, so it has no answer either.
     pub fn of(slide: &Slide) -> Result<Option<Self>, String> {
+        let Some(mut runs) = Self::as_written(slide)? else { return Ok(None) };
+        for action in &mut runs.first.script {
+            let is_skipped = action.at_us().is_some_and(|at_us| at_us < slide.start_us);
+            if is_skipped && !action.question.is_empty() && !action.is_task() {
+                action.solution = Solution::default();
+            }
+        }
+        Ok(Some(runs))
+    }
+
+    /// The same with every answer, for an author, who may move the start again.
+    pub fn as_written(slide: &Slide) -> Result<Option<Self>, String> {
         let mut runs = match &slide.content {
             Content::Card(_) => return Ok(None),
             Content::Scenario(named) => Self::of_scenario(crate::require_scenario(&named.name)?),
@@ -349,7 +362,12 @@ pub fn cover_of_card(deck: &Deck) -> Option<&Slide> {
 /// Goes to the moment that a cover shows: the middle stop of its slide, or an earlier question. By
 /// then its nodes are at work, and neither the end nor an answer is given away.
 pub fn seek_cover(simulation: &mut Simulation, cover: &Slide) {
-    seek_time(simulation, cover.start_us);
+    seek_middle_stop(simulation, cover.start_us);
+}
+
+/// The same for a slide that starts at this time.
+pub(crate) fn seek_middle_stop(simulation: &mut Simulation, start_us: u64) {
+    seek_time(simulation, start_us);
     let start = simulation.frame(Window::default());
     let (passed, count) = pause_points_reached(&start);
     let middle = (passed + count).div_ceil(2);

@@ -1,12 +1,12 @@
 //! The gallery: the scenarios as the page lists them, and their thumbnails.
 
-use run_format::deck::{Content, Slide};
-use run_format::{Expect, SavedRun, Trigger};
+use run_format::deck::Slide;
+use run_format::{Action, Expect, SavedRun};
 use scene::Window;
 use system_api::{Scenario, SystemEntry, ThumbnailView};
 use view_model::{Bug, Frame};
 
-use crate::decks::{Runs, seek_time};
+use crate::decks::{Runs, seek_middle_stop, seek_time};
 
 /// A scenario of the gallery.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,10 +27,22 @@ pub struct Card {
     pub run: SavedRun,
     /// The second run of a comparison.
     pub second_run: Option<SavedRun>,
-    /// The time that its thumbnail shows, in microseconds.
-    pub thumbnail_us: u64,
+    /// What its thumbnail shows.
+    moment: Moment,
     /// The view in which it opens.
     pub view: ThumbnailView,
+}
+
+/// The moment of a run that its thumbnail shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Moment {
+    At {
+        us: u64,
+    },
+    /// One of the stops of a slide that starts at this time.
+    Stop {
+        start_us: u64,
+    },
 }
 
 impl Card {
@@ -44,8 +56,8 @@ impl Card {
     }
 }
 
-/// The latest time in the thumbnail of a custom slide, so that it is quick to draw.
-const THUMBNAIL_US_MAX: u64 = 1_000_000;
+/// The earliest time in the thumbnail of a slide without stops, so that its cluster has started.
+const THUMBNAIL_US_MIN: u64 = 1_000_000;
 
 /// The comparisons: two runs side by side.
 pub const COMPARISONS: &[Scenario] = system_api::scenarios![
@@ -80,26 +92,22 @@ pub fn bug_example(entry: &SystemEntry, bug: &Bug) -> Option<&'static Scenario> 
     candidates.find(|scenario| card(scenario).bug == Some(bug))
 }
 
-/// The card of a slide that has a run. A custom run is shown at its first timed pause point.
+/// The card of a slide that has a run. It shows the stop that a cover would.
 pub fn slide_card(slide: &Slide) -> Option<Card> {
-    if let Content::Scenario(named) = &slide.content {
-        return crate::scenario(&named.name).map(card);
-    }
     let runs = Runs::of(slide).ok()??;
-    let pause_points = runs.first.script.iter().filter(|action| action.is_pause_point());
-    let mut times = pause_points.filter_map(|action| match action.trigger {
-        Trigger::At(us) => Some(us),
-        Trigger::When(_) => None,
-    });
-    let at_us = times.next().unwrap_or(THUMBNAIL_US_MAX).min(THUMBNAIL_US_MAX);
-    Some(card_from_runs(runs, "", at_us))
+    let moment = if runs.first.script.iter().any(Action::is_pause_point) {
+        Moment::Stop { start_us: slide.start_us }
+    } else {
+        Moment::At { us: slide.start_us.max(THUMBNAIL_US_MIN) }
+    };
+    Some(card_from_runs(runs, "", moment))
 }
 
 fn card(scenario: &Scenario) -> Card {
-    card_from_runs(Runs::of_scenario(scenario), scenario.section, scenario.at_us)
+    card_from_runs(Runs::of_scenario(scenario), scenario.section, Moment::At { us: scenario.at_us })
 }
 
-fn card_from_runs(runs: Runs, section: &'static str, at_us: u64) -> Card {
+fn card_from_runs(runs: Runs, section: &'static str, moment: Moment) -> Card {
     let Runs { first: run, second, view } = runs;
     let entry = crate::find(&run.system).expect("every scenario names a system of the catalog");
     let violates = match &run.expect {
@@ -116,15 +124,18 @@ fn card_from_runs(runs: Runs, section: &'static str, at_us: u64) -> Card {
         bug: bug.and_then(|bug| entry.bugs.iter().find(|known| known.name == bug.value)),
         second_run: second,
         run,
-        thumbnail_us: at_us,
+        moment,
         view,
     }
 }
 
-/// Runs a scenario to the time of its thumbnail.
+/// Runs a scenario to the moment of its thumbnail.
 pub fn thumbnail(card: &Card) -> Frame {
     let mut sim = crate::open_valid(&card.run);
-    seek_time(&mut sim, card.thumbnail_us);
+    match card.moment {
+        Moment::At { us } => seek_time(&mut sim, us),
+        Moment::Stop { start_us } => seek_middle_stop(&mut sim, start_us),
+    }
     let mut frame = sim.frame(Window::default());
     // A thumbnail has no caption that would explain a spotlight.
     frame.scene.spotlight = scene::Spotlight::default();

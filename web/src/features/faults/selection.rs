@@ -11,6 +11,7 @@ use yew::{
 use super::buttons::possible_faults;
 use super::quick_actions;
 use crate::pane::Pane;
+use crate::pane::run::Origin;
 use crate::pane::tree::{candidate_button, is_candidate};
 use crate::ports::{document, events};
 use crate::ui::intent::{FaultIntent, Intent};
@@ -104,7 +105,9 @@ fn of_node(pane: &Pane, typing_for: Option<ActorId>, intent: &Callback<Intent>) 
     faults.extend(actions.iter().filter(|action| action.active).map(|action| action.verb.as_str()));
     let faults = possible_faults(actions, &faults, pane.lit.and_then(Act::fault), intent);
     // A lesson's bar has no room for the requests of a candidate.
-    let has_verbs = !is_candidate || pane.run.simulation.playground().is_some();
+    let has_verbs = !is_candidate
+        || pane.run.simulation.playground().is_some()
+        || pane.run.origin == Origin::EditedSlide;
     let lit = if let Some(Act::Press(_, verb)) = pane.lit { Some(verb) } else { None };
     // A field invites typing, so it is not shown while letters are shortcuts, of which X crashes.
     let field = match (typing_for == pane.selected_actor(), is_client) {

@@ -1,14 +1,17 @@
 //! The row that changes the whole cluster: its sizes, its network, and chaos.
 
-use system_api::Playground;
+use system_api::{Act, ClusterButton, Playground};
 use view_model::{Frame, InvariantState, SettingForm, SettingKind};
-use yew::{Callback, Event, Html, InputEvent, Properties, function_component, html, use_state};
+use yew::{
+    Callback, Event, Html, InputEvent, Properties, classes, function_component, html, use_state,
+};
 
 use super::sizes::Size;
 use crate::base::ByAddress;
+use crate::pane::Pane;
 use crate::ports::events;
 use crate::ui::intent::{DialogAction, FaultAction, Intent, PlaygroundIntent};
-use crate::ui::widgets::{button, forward};
+use crate::ui::widgets::{button, forward, on_action};
 
 /// The values of the two sliders.
 const LATENCIES_MS: &[u64] = &[1, 2, 5, 10, 20, 30, 50, 75, 100, 200, 500];
@@ -32,7 +35,6 @@ pub(crate) struct RowProps {
 pub(crate) fn Row(props: &RowProps) -> Html {
     let RowProps { playground, sizes, settings, network, is_folded, intent, .. } = props;
     let send = intent.reform(Intent::Playground);
-    let inject = send.reform(PlaygroundIntent::Network);
     let setting = |key: &str| settings.iter().find(|form| form.key == key);
     let deployed = playground.deployment.and_then(setting).map(|form| form.value.as_str());
     let switches = playground.switches.iter().map(|switch| {
@@ -44,37 +46,14 @@ pub(crate) fn Row(props: &RowProps) -> Html {
         Switch { label: switch.label, title, is_on, toggle }.view(&send)
     });
     let deployment = playground.deployment.and_then(|key| Some(choice(key, setting(key)?, &send)));
-    let set_latency = inject.reform(|ms: u64| format!("delay all uniform {ms}ms {}us", ms * 1_500));
-    let set_loss = inject.reform(|percent: u64| format!("loss {}", percent * 10));
-    let (latency_ms, loss) = (network.delay.draw(0) / 1_000, u64::from(network.loss_permille / 10));
     html! {
         <div class="cluster-row" role="group" aria-label="The whole cluster">
-            <button
-                type="button"
-                id="cluster-fold"
-                class="button has-arrow"
-                popovertarget="cluster-settings"
-            >
-                { "Cluster" }
-            </button>
+            { cluster_fold() }
             // Where the row has room for it, the style sheet shows it without being opened.
             <div id="cluster-settings" class="cluster-settings" popover="auto">
                 { deployment }
                 { for sizes.iter().map(|size| stepper(size, &send)) }
-                <Slider
-                    label="Latency"
-                    unit="ms"
-                    values={LATENCIES_MS}
-                    value={latency_ms}
-                    on_set={set_latency}
-                />
-                <Slider
-                    label="Loss"
-                    unit="%"
-                    values={LOSSES_PERCENT}
-                    value={loss}
-                    on_set={set_loss}
-                />
+                { sliders(*network, intent) }
                 { for switches }
                 if let Some(noun) = props.given_noun {
                     <button
@@ -86,10 +65,83 @@ pub(crate) fn Row(props: &RowProps) -> Html {
                         { format!("Set {noun}…") }
                     </button>
                 }
+                { names_button(intent) }
                 if *is_folded { { run_buttons(props, &send) } }
             </div>
             if !is_folded { { run_buttons(props, &send) } }
         </div>
+    }
+}
+
+/// The button that opens the element `cluster-settings`.
+pub(crate) fn cluster_fold() -> Html {
+    html! {
+        <button
+            type="button"
+            id="cluster-fold"
+            class="button has-arrow"
+            popovertarget="cluster-settings"
+        >
+            { "Cluster" }
+        </button>
+    }
+}
+
+/// The sliders for the latency and the loss of the whole network.
+pub(crate) fn sliders(network: run_format::Network, intent: &Callback<Intent>) -> Html {
+    let inject = intent.reform(|command| Intent::Playground(PlaygroundIntent::Network(command)));
+    let set_latency = inject.reform(|ms: u64| format!("delay all uniform {ms}ms {}us", ms * 1_500));
+    let set_loss = inject.reform(|percent: u64| format!("loss {}", percent * 10));
+    let (latency_ms, loss) = (network.delay.draw(0) / 1_000, u64::from(network.loss_permille / 10));
+    html! {
+        <>
+            <Slider
+                label="Latency"
+                unit="ms"
+                values={LATENCIES_MS}
+                value={latency_ms}
+                on_set={set_latency}
+            />
+            <Slider label="Loss" unit="%" values={LOSSES_PERCENT} value={loss} on_set={set_loss} />
+        </>
+    }
+}
+
+pub(crate) fn names_button(intent: &Callback<Intent>) -> Html {
+    html! {
+        <button
+            type="button"
+            id="cluster-names"
+            class="button"
+            title="Name the nodes after data centres, regions or services (F2)"
+            onclick={on_action(DialogAction::Rename, intent)}
+        >
+            { "Names…" }
+        </button>
+    }
+}
+
+/// It can be pressed while it is disabled, because a finger gets no tooltip that says why.
+pub(crate) fn cluster_button(
+    button: &ClusterButton,
+    pane: &Pane,
+    intent: &Callback<Intent>,
+) -> Html {
+    let id = button.id;
+    let obstacle = pane.run.simulation.faults().commands_of(button).err();
+    let is_lit = pane.lit == Some(Act::Button(id));
+    let pressed = move |_| Intent::Playground(PlaygroundIntent::Button(id));
+    html! {
+        <button
+            type="button"
+            {id}
+            class={classes!("button", "cluster-button", is_lit.then_some("is-lit"))}
+            aria-disabled={obstacle.map(|_| "true")}
+            title={obstacle.unwrap_or(button.help)}
+            onclick={intent.reform(pressed)}
+        >
+            { button.label }
+        </button>
     }
 }
 

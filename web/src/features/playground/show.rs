@@ -206,7 +206,9 @@ pub(crate) fn perform(act: Act, session: &mut Session, fx: &mut Effects) {
 /// Presses one of the system's buttons for the whole cluster.
 pub(crate) fn press_button(id: &str, session: &mut Session, fx: &mut Effects) {
     let simulation = &session.runs.active.run.simulation;
-    let mut buttons = simulation.playground().into_iter().flat_map(|playground| playground.buttons);
+    // The run of a slide has them too, although it is no free run.
+    let playground = session.runs.active.run.system.system.playground();
+    let mut buttons = playground.into_iter().flat_map(|playground| playground.buttons);
     let Some(button) = buttons.find(|button| button.id == id) else { return };
     match simulation.faults().commands_of(button) {
         Ok(commands) => session.as_one_change(|session| {

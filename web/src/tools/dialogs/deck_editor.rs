@@ -6,6 +6,7 @@ mod card_fields;
 mod draft;
 mod losses;
 mod options;
+mod run_buttons;
 mod slide_sync;
 mod solution;
 mod stop_row;
@@ -22,6 +23,7 @@ use run_format::solution::ANSWER_MAX;
 use yew::{AttrValue, Callback, Html, MouseEvent, html};
 
 pub(crate) use self::draft::DeckDraft;
+pub(crate) use self::run_buttons::run_buttons;
 pub(crate) use self::slide_sync::start_new_run;
 use self::slide_sync::system_of_new_run;
 use super::limited_text::LimitedText;
@@ -58,13 +60,13 @@ impl DeckDraft {
                     <p class="dialog-notice" role="alert">{ UNSAVED }</p>
                 }
                 { form.input("deck-title", "Title of the talk", Field::DeckTitle, &deck.title) }
+                { form.additions(workspace) }
                 <ol class="deck-slides">
                     { for deck.slides.iter().enumerate().map(|(index, slide)| {
                         form.slide(index, slide)
                     }) }
                 </ol>
                 if deck.slides.is_empty() { <p class="empty">{ EMPTY }</p> }
-                { form.additions(workspace) }
                 <p class="hint">{ SCENARIO_HINT }</p>
                 { version_list(
                     "deck",
@@ -154,7 +156,7 @@ impl Form<'_> {
         };
         let can_undo = Enabled::from(!self.draft.undo_stack.is_empty());
         html! {
-            <div class="button-row">
+            <div class="button-row deck-additions">
                 { self.edit_button(
                     "deck-add-card",
                     "Add a title card",

@@ -23,6 +23,7 @@ struct ToolHandlers {
     reload_talk: fn(&mut Dialogs, &mut Effects),
     talk: fn(&DeckDraft) -> Deck,
     slide_banner: fn(&DeckDraft, &Workspace, &Callback<Intent>) -> Html,
+    run_buttons: fn(&Workspace, &Callback<Intent>) -> Html,
 }
 
 /// Each input for them comes from a dialog of that part, or has waited for it to load.
@@ -38,6 +39,7 @@ fn tool_handlers() -> ToolHandlers {
                 reload_talk: Dialogs::reload_talk,
                 talk: DeckDraft::normalized,
                 slide_banner: DeckDraft::banner,
+                run_buttons: super::deck_editor::run_buttons,
             }
         }
     );
@@ -174,6 +176,11 @@ impl Dialogs {
         }
     }
 
+    /// The buttons below the run of a slide that is being edited.
+    pub(crate) fn run_buttons(workspace: &Workspace, intent: &Callback<Intent>) -> Html {
+        (tool_handlers().run_buttons)(workspace, intent)
+    }
+
     pub(crate) fn perform_tool_action(
         &mut self,
         action: ToolAction,
@@ -254,6 +261,7 @@ impl Dialogs {
             }
             ToolIntent::EditCaption => self.edit_caption(workspace, fx),
             ToolIntent::OpenSlideRun(index) => self.edit_run(index, workspace, fx),
+            ToolIntent::ContinueSlide => self.deck.continue_slide(workspace, fx),
             ToolIntent::KeepChange => self.deck.keep_change(workspace, fx),
             ToolIntent::AddNewRun => {
                 super::deck_editor::start_new_run(&self.deck.normalized(), workspace, fx);

@@ -105,6 +105,8 @@ pub(crate) enum ToolIntent {
     OpenSlideRun(usize),
     /// Appends a new run to the user's deck, and opens it.
     AddNewRun,
+    /// Adds a slide that starts where the edited one ends, and opens it.
+    ContinueSlide,
     /// Saves a change of the presented slide to the user's deck.
     KeepChange,
     EditPause(PauseEdit),

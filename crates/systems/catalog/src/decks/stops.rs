@@ -4,6 +4,7 @@
 //! The talk, the handout and the deck editor all find them with a [`Walk`] and number them with a
 //! [`Counter`], so that they agree.
 
+mod continuation;
 mod counter;
 mod edit;
 mod recording;
@@ -16,6 +17,7 @@ use run_format::solution::reveal_point;
 use scene::Window;
 use view_model::{Frame, Narration, StopKind};
 
+pub use self::continuation::{continuation, first_moment_us};
 pub use self::counter::Counter;
 pub use self::edit::{drop_stops, editable, with_dependants};
 pub use self::recording::{record, record_free_run};

@@ -5,14 +5,16 @@
 //! the two differ after a reload or Back, the slide is the newer one.
 
 use catalog::decks::slider::SliderRuns;
-use catalog::decks::stops::{record, record_free_run};
+use catalog::decks::stops::{continuation, first_moment_us, record, record_free_run};
 use playback::{OpensAt, Seek};
 use run_format::deck::{Content, Deck, ShownCode, Slide};
 
+use super::banner::TITLE_FIELD;
 use super::draft::Revision;
 use super::{DeckDraft, losses};
 use crate::pane::run::System;
 use crate::ports::storage::Store;
+use crate::session::Session;
 use crate::ui::effect::{Derived, Effect, Effects};
 use crate::ui::intent::{Edit, Field};
 use crate::workspace::{EditedSlide, SlideRuns, SlideStatus, Workspace};
@@ -52,6 +54,22 @@ impl<S: Store> DeckDraft<S> {
         edited.status = SlideStatus::Saved(copy_index);
         fx.invalidate(Derived::SavedRun);
         Some(copy_index)
+    }
+
+    /// Adds a slide after the edited one that starts where that ends, and goes on to edit it.
+    pub(crate) fn continue_slide(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
+        let Some(index) = workspace.edited_index() else { return };
+        let Some(next) = fx.report(continuation(&self.normalized().slides[index])) else { return };
+        let at_us = first_moment_us(&next);
+        let mut copy = self.copy.clone();
+        copy.insert(index + 1, next);
+        self.expanded = None;
+        if self.commit(copy, Revision::Edit, fx) {
+            self.open_run(index + 1, at_us, workspace, fx);
+            // A fault that is entered on the way there would come before the start.
+            workspace.session.finish_seek(fx);
+            fx.push(Effect::FocusAfterRender(TITLE_FIELD));
+        }
     }
 
     /// Opens the run of a slide at the first stop that it shows, or else at its start.
@@ -246,14 +264,32 @@ impl<S: Store> DeckDraft<S> {
         let at_us = position.map_or(0, |position| position.at_us);
         if stored != workspace.slide_runs() {
             let level = workspace.view.level;
-            if !workspace.load_slide(&slide, at_us, fx) {
+            let has_same_script = stored.runs.0.script == workspace.slide_runs().runs.0.script;
+            let stops = workspace.stops().progress();
+            let stop = (has_same_script && stops.here.is_some()).then_some(stops.reached);
+            // Several stops can have one time, so the time alone does not find this one again.
+            let before_us = if stop.is_some() { at_us.saturating_sub(1) } else { at_us };
+            if !workspace.load_slide(&slide, before_us, fx) {
                 return;
+            }
+            // The next key of a title finds the playhead where it was.
+            workspace.session.finish_seek(fx);
+            if let Some(number) = stop {
+                seek_stop(number, &mut workspace.session, fx);
             }
             // To the user this is still the same run, so the controls stay as they are.
             fx.take_stale(Derived::Level);
             workspace.view.set_level(level, fx);
         }
         workspace.edit_slide(&slide, index, fx);
+    }
+}
+
+/// Goes on to the stop that has this number in the run.
+fn seek_stop(number: usize, session: &mut Session, fx: &mut Effects) {
+    for _ in session.runs.stops().progress().reached..number {
+        session.seek(Seek::NextPausePoint, fx);
+        session.finish_seek(fx);
     }
 }
 

@@ -48,6 +48,13 @@ impl WorkingCopy {
         self.stops.push(StopEdits::default());
     }
 
+    /// Adds a slide before the one with this index. The others keep their ids.
+    pub(super) fn insert(&mut self, index: usize, slide: Slide) {
+        self.push(slide);
+        self.deck.slides[index..].rotate_right(1);
+        self.stops[index..].rotate_right(1);
+    }
+
     pub(super) fn swap(&mut self, a: usize, b: usize) {
         self.deck.slides.swap(a, b);
         self.stops.swap(a, b);

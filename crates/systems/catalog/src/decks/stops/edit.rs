@@ -21,7 +21,7 @@ const NOT_RECORDED: &str = "this run cannot be written as a script, so its stops
 /// scenario is copied, and a suspended script is replaced by what has happened instead. The error is
 /// a message for the user.
 pub fn editable(slide: &Slide) -> Result<Slide, String> {
-    let mut runs = Runs::of(slide)?.ok_or("a title card has no stops")?;
+    let mut runs = Runs::as_written(slide)?.ok_or("a title card has no stops")?;
     let mut slide = slide.clone();
     (runs.first.title, runs.first.about) = heading(&slide);
     if runs.view == ThumbnailView::Cluster {

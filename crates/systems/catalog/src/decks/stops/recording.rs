@@ -25,7 +25,9 @@ pub fn record(
         *second = recorded;
     }
     if old_first.suspension.is_some() && first.suspension.is_none() {
-        add_opening(first, &old_first, slide.start_us);
+        if !starts_in_mid_story(first, slide.start_us) {
+            add_opening(first, &old_first, slide.start_us);
+        }
         // An outcome has a strip, which a stop of a script shows only if its slide asks for it.
         slide.strip.get_or_insert(StripLane::Main);
     }
@@ -58,6 +60,14 @@ pub fn record_free_run(slide: &mut Slide) -> Result<(), String> {
     let first_stop_us = stops_us.min().unwrap_or(u64::MAX);
     slide.start_us = ready_us.min(first_stop_us.saturating_sub(1));
     Ok(())
+}
+
+/// Whether something has been done to the cluster before this start, apart from setting it up.
+fn starts_in_mid_story(run: &SavedRun, start_us: u64) -> bool {
+    let playground = crate::find(&run.system).and_then(|entry| entry.system.playground());
+    let ready_us = playground.map_or(0, |playground| playground.ready_us);
+    let commands = run.script.iter().filter(|action| !action.command().is_empty());
+    commands.filter_map(Action::at_us).any(|at_us| (ready_us..start_us).contains(&at_us))
 }
 
 /// Adds a stop before the first new command, if the slide would otherwise open with that command.

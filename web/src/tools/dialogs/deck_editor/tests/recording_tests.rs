@@ -1,15 +1,17 @@
 //! A slide records what its author does, and every way to show it has the same stops.
 
+use catalog::decks::Runs;
 use catalog::links::Link;
 use playback::Seek;
 use publish::slides::{Builder, Role};
-use run_format::deck::{self, Content, Deck};
+use run_format::deck::{self, Content, Deck, Slide};
 use run_format::solution::reveal_point;
 use run_format::{Action, Authorship, Trigger};
 use verify::Rng;
 
 use super::{StopRow, Tab};
 use crate::test_support::{MemoryStore, last_notice, workspace};
+use crate::tools::dialogs::deck_editor::stop_row::Tile;
 use crate::ui::effect::Effects;
 use crate::ui::intent::{Edit, Field, NewPausePoint, SolutionField, SpeakerNotes};
 use crate::workspace::{Restart, Workspace};
@@ -37,6 +39,11 @@ impl Tab {
 
     fn add_to_talk(&mut self) {
         self.draft.add_open_runs(&mut self.page, &mut self.fx).unwrap();
+        self.sync();
+    }
+
+    fn continue_slide(&mut self) {
+        self.draft.continue_slide(&mut self.page, &mut self.fx);
         self.sync();
     }
 
@@ -130,6 +137,131 @@ fn later_fault_keeps_the_earlier_stops() {
     assert_eq!(tab.draft.copy.unchecked(0), 0);
     let runs = catalog::decks::Runs::of(&tab.draft.normalized().slides[0]).unwrap().unwrap();
     assert_eq!(catalog::decks::dry_run(&runs, 0).unwrap().problems, [""; 0]);
+}
+
+/// The three runs of a talk about an outage, each continued from the one before.
+fn outage() -> Tab {
+    let mut tab = Tab::with_new_run("etcd");
+    tab.page.rename(&[("s1".to_owned(), "Frankfurt".to_owned())], &mut tab.fx).unwrap();
+    tab.sync();
+    tab.say("A normal day.");
+    tab.enter("c1 put x 7");
+    tab.continue_slide();
+    tab.enter("partition s1 c1");
+    tab.enter("c1 put x 8");
+    tab.add(&question(None));
+    tab.continue_slide();
+    tab.enter("heal all");
+    tab
+}
+
+/// The stops of a slide, with those before its start.
+fn tiles(slide: &Slide) -> Vec<Tile> {
+    StopRow::of(slide).unwrap().tiles
+}
+
+#[test]
+fn continued_slide_starts_at_the_end_and_repeats_nothing() {
+    let talk = outage().draft.normalized();
+    let mut told = Vec::new();
+    for pair in talk.slides.windows(2) {
+        let (earlier, later) = (tiles(&pair[0]), tiles(&pair[1]));
+        assert_eq!(earlier.last().unwrap().at_us, Some(pair[1].start_us - 1));
+        assert!(later.iter().all(|tile| Some(pair[1].start_us) < tile.at_us));
+        told.extend(earlier.iter().map(|tile| text(&tile.action)));
+        assert!(later.iter().all(|tile| !told.contains(&text(&tile.action))), "{told:#?}");
+    }
+    let [_, cut, healed] = &talk.slides[..] else { panic!("the talk has three slides") };
+    assert!(text(&tiles(cut)[0].action).starts_with("A partition separates Frankfurt"));
+    assert!(tiles(healed).iter().any(|tile| tile.action.caption.contains("uncommitted")));
+    assert_eq!(answers_in_file(talk), 1);
+}
+
+/// How many pages of a slide file show an answer.
+fn answers_in_file(talk: Deck) -> usize {
+    let mut builder = Builder::new(talk, "https://example.org/").unwrap();
+    while builder.step() {}
+    let boxes = builder.pages().iter().flat_map(|page| &page.texts);
+    boxes.filter(|text| text.role == Role::Answer).count()
+}
+
+#[test]
+fn continued_slide_follows_its_source_and_takes_no_notes() {
+    let mut tab = two_leaders();
+    tab.edit(Edit::SetText(Field::Notes(0), "Mine".to_owned()));
+    tab.edit(Edit::AddCard);
+    tab.continue_slide();
+    let talk = tab.draft.normalized();
+    assert_eq!((tab.page.edited_index(), talk.slides[1].notes.as_str()), (Some(1), ""));
+    assert!(matches!(talk.slides[2].content, Content::Card(_)));
+    assert_eq!(tab.page.pane().data.frame.faults.len(), 1);
+}
+
+#[test]
+fn lessons_and_comparisons_continue_without_their_words() {
+    for name in ["election", "five-instead-of-three", "duel"] {
+        let mut tab = Tab::open(&MemoryStore::default());
+        tab.page.follow_link(&Link::parse(&format!("#scenario={name}")), &mut tab.fx).unwrap();
+        tab.add_to_talk();
+        tab.continue_slide();
+        let talk = tab.draft.normalized();
+        let [source, next] = [0, 1].map(|index| Runs::of(&talk.slides[index]).unwrap().unwrap());
+        let mut actions =
+            std::iter::once(&next.first).chain(&next.second).flat_map(|run| &run.script);
+        assert!(actions.all(|action| text(action).is_empty()), "{name}");
+        let (mut simulation, _) = source.open().unwrap();
+        catalog::decks::seek_time(&mut simulation, tab.page.session.at_us());
+        assert_eq!(tab.page.pane().position().digest, simulation.position().digest, "{name}");
+    }
+}
+
+#[test]
+fn question_before_the_start_has_no_answer() {
+    let mut tab = two_leaders();
+    let asked_us = tab.page.session.at_us();
+    tab.edit(Edit::SetText(Field::Start(0), format!("{}us", asked_us + 1)));
+    assert_eq!(answers_in_file(tab.draft.normalized()), 0);
+
+    // The author still has it, also after another change of the run.
+    tab.go_to_stop(usize::MAX);
+    tab.enter("resume c1");
+    tab.edit(Edit::SetText(Field::Start(0), "0".to_owned()));
+    assert_eq!(answers_in_file(tab.draft.normalized()), 1);
+}
+
+#[test]
+fn thumbnail_shows_a_stop_of_its_slide() {
+    for slide in outage().draft.normalized().slides {
+        let shown = catalog::thumbnail(&catalog::slide_card(&slide).unwrap()).position;
+        let mut frames = tiles(&slide).into_iter().filter_map(|tile| tile.frame);
+        assert!(frames.any(|frame| frame.position.digest == shown.digest));
+    }
+}
+
+#[test]
+fn reply_is_told_once() {
+    let cases = [
+        ("etcd", &["partition s1 c1", "c1 put x 8"][..], "took effect"),
+        ("etcd", &["isolate c1", "c1 put x 8"], "no answer"),
+        ("etcd", &["c1 get x"], "no value"),
+    ];
+    for (system, commands, words) in cases {
+        let mut tab = Tab::with_new_run(system);
+        for command in commands {
+            tab.enter(command);
+        }
+        let texts = tab.texts();
+        assert_eq!(texts.iter().filter(|text| text.contains(words)).count(), 1, "{texts:#?}");
+    }
+}
+
+#[test]
+fn typing_a_title_keeps_the_stop() {
+    let mut tab = two_leaders();
+    tab.go_to_stop(1);
+    tab.edit(Edit::SetText(Field::Title(0), "Mine".to_owned()));
+    let frame = &tab.page.pane().data.frame;
+    assert_eq!((tab.page.title(), frame.stops.reached, frame.faults.len()), ("Mine", 1, 0));
 }
 
 #[test]
