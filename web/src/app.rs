@@ -158,7 +158,7 @@ impl Component for App {
         let preferences = Preferences::load(StorageArea::Local, media::theme());
         document::set_theme(preferences.theme);
         let mut fx = Effects::default();
-        let player = browser::player(preferences.pause_points());
+        let player = browser::player(preferences.scripted_stops());
         let mut app = Self {
             workspace: Workspace::start(
                 browser::environment(preferences.level(), preferences.arrows()),

@@ -107,7 +107,7 @@ impl Pane {
         self.data.continue_picture(earlier);
     }
 
-    /// Replaces the run by the same one with further pause points. The picture stays as it is.
+    /// Replaces the run by the same one with further stops. The picture stays as it is.
     pub(crate) fn load_script(&mut self, mut run: Run) {
         if self.table_room.is_planned {
             self.table_room = TableRoom::plan(&mut run.simulation);

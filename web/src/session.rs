@@ -50,9 +50,9 @@ pub(crate) struct Session {
 /// The position at which the user has left the script.
 #[derive(Clone, Copy)]
 pub(crate) struct Departure {
-    /// The number of the last stop up to there, and that of the last pause point, which links name.
+    /// The number of the last stop up to there, and that of the last scripted stop, which links name.
     pub(crate) stop: usize,
-    pub(crate) pause_point: usize,
+    pub(crate) scripted_stop: usize,
     pub(crate) at_us: u64,
 }
 
@@ -87,8 +87,7 @@ impl Session {
 
     /// Replaces the active run. It opens paused at its saved position, or plays from its start.
     pub(crate) fn replace_active(&mut self, run: Run, fx: &mut Effects) {
-        let is_external =
-            matches!(run.origin, Origin::Link | Origin::LinkWithPausePoints | Origin::File);
+        let is_external = matches!(run.origin, Origin::Link | Origin::LinkWithStops | Origin::File);
         fx.push(Effect::Notify(run.author_note().filter(|_| is_external)));
         fx.push(Effect::ScrollDrawerToTop);
         fx.push(Effect::ResetEventLogScroll);
@@ -116,7 +115,7 @@ impl Session {
         self.is_next_stop_unreachable = false;
         self.player.pending_seek = None;
         self.player.suspended = Mode::Paused;
-        self.player.stops_at_pause_points = true;
+        self.player.waits_at_stops = true;
         self.player.reset(self.at_us());
         self.refresh_frames();
         self.pause(fx);

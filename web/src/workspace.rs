@@ -243,7 +243,7 @@ impl Workspace {
         }
         // Whoever presents a run waits at its stops, unless they have turned that off.
         if self.view.is_lecture && self.session.player.pause_preference.is_none() {
-            self.session.player.stops_at_pause_points |= self.stops().exist();
+            self.session.player.waits_at_stops |= self.stops().exist();
         }
         self.playgrounds.follow(&mut self.session, fx);
         // In a playground "Why?" is an aside, which ends when the run goes on.

@@ -26,8 +26,8 @@ mod given_states;
 mod grades;
 mod in_process;
 mod lessons;
-mod pause_points;
 mod playgrounds;
+mod scripted_stops;
 mod talks;
 
 use std::collections::BTreeMap;
@@ -58,28 +58,28 @@ const RELEASED_RUNS: [&str; 31] = [
     DECKS_6C36164C,
     SHARED_6C36164C,
     exercises::EXERCISES_6C36164C,
-    pause_points::PAUSE_POINTS_6C36164C,
+    scripted_stops::STOPS_6C36164C,
     DECKS_C3476A0C,
     SHARED_C3476A0C,
     grades::GRADES_C3476A0C,
     lessons::LESSONS_C3476A0C,
-    pause_points::PAUSE_POINTS_C3476A0C,
-    pause_points::CHANGES_594F76A2,
+    scripted_stops::STOPS_C3476A0C,
+    scripted_stops::CHANGES_594F76A2,
     exercises::LINKED_594F76A2,
-    pause_points::PAUSE_POINTS_594F76A2,
+    scripted_stops::STOPS_594F76A2,
     talks::TALKS_594F76A2,
     SHARED_4B165C9D,
     formats::EMBEDS_4B165C9D,
-    pause_points::PAUSE_POINTS_4B165C9D,
+    scripted_stops::STOPS_4B165C9D,
     playgrounds::PLAYGROUNDS_4B165C9D,
     talks::TALKS_4B165C9D,
-    pause_points::PAUSE_POINTS_8B373B7D,
+    scripted_stops::STOPS_8B373B7D,
     playgrounds::PLAYGROUNDS_8B373B7D,
     SHARED_20E97747,
     DECKS_20E97747,
-    pause_points::PAUSE_POINTS_20E97747,
-    pause_points::SLIDE_NUMBERS_20E97747,
-    pause_points::PAUSE_POINTS_7D0A0F5B,
+    scripted_stops::STOPS_20E97747,
+    scripted_stops::SLIDE_NUMBERS_20E97747,
+    scripted_stops::STOPS_7D0A0F5B,
     playgrounds::EXPERIMENTS_7D0A0F5B,
     given_states::GIVEN_STATES_7D0A0F5B,
 ];

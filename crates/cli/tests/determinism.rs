@@ -44,7 +44,7 @@ fn with_interventions() -> String {
 fn play(sim: &mut Simulation, until_us: u64, steps: u32) -> String {
     while matches!(
         sim.advance(until_us, steps).stop,
-        StopReason::StepLimit | StopReason::Violation | StopReason::PausePoint
+        StopReason::StepLimit | StopReason::Violation | StopReason::ScriptedStop
     ) {}
     sim.position().digest
 }

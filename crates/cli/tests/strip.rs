@@ -41,7 +41,7 @@ fn at_outcome(fault: &str) -> Simulation {
     while !sim.plan_consequences(10_000) {}
     for _ in 0..10 {
         if sim.outcome().is_none() {
-            sim.seek(Seek::NextPausePoint, u32::MAX);
+            sim.seek(Seek::NextStop, u32::MAX);
         }
     }
     assert!(sim.outcome().is_some(), "{fault}");

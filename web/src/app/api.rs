@@ -136,7 +136,7 @@ fn open(workspace: &mut Workspace, link: &Link, reply: Reply, fx: &mut Effects) 
     let player = &mut workspace.session.player;
     if result.is_ok() && workspace.deck.is_none() {
         // A script that plays a run does not expect it to stop at a question.
-        player.stops_at_pause_points = player.stops_for_origin(origin);
+        player.waits_at_stops = player.stops_for_origin(origin);
     }
     match &mut player.pending_seek {
         Some(seek) if result.is_ok() => seek.reply = Some(reply),

@@ -1,4 +1,4 @@
-//! Holds back the actions that move between pause points while the stops of what-if mode are being
+//! Holds back the actions that move between stops while those of what-if mode are being
 //! planned. What such an action does depends on where the next stop is, or whether there is one.
 
 use crate::session::open_runs::OpenRuns;
@@ -12,9 +12,7 @@ impl HeldActions {
     /// Returns the intent if it can be handled now, and otherwise keeps it.
     pub(super) fn admit(&mut self, intent: Intent, runs: &OpenRuns) -> Option<Intent> {
         if let Intent::Do(
-            action @ Action::Playback(
-                PlaybackAction::NextPausePoint | PlaybackAction::PreviousPausePoint,
-            ),
+            action @ Action::Playback(PlaybackAction::NextStop | PlaybackAction::PreviousStop),
         ) = intent
             && runs.is_planning()
         {

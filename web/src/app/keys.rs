@@ -81,9 +81,7 @@ fn in_context(intent: Intent, workspace: &Workspace, dialog: Option<&Dialog>) ->
     let intent = pick.map_or(intent, Intent::Pick);
     let is_paging = matches!(
         intent,
-        Intent::Do(Action::Playback(
-            PlaybackAction::NextPausePoint | PlaybackAction::PreviousPausePoint
-        ))
+        Intent::Do(Action::Playback(PlaybackAction::NextStop | PlaybackAction::PreviousStop))
     );
     let is_remote_key =
         matches!(intent, Intent::Do(Action::Page(PageAction::StartPresenting | PageAction::Blank)));

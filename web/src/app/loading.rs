@@ -325,9 +325,8 @@ fn systems_of_intent(intent: &Intent, workspace: &Workspace) -> Systems {
 }
 
 fn pages_into_lesson(intent: &Intent, workspace: &Workspace) -> bool {
-    *intent == Intent::of(PlaybackAction::NextPausePoint)
-        && workspace.paging().next() == Next::Lesson
-        || *intent == Intent::of(PlaybackAction::PreviousPausePoint)
+    *intent == Intent::of(PlaybackAction::NextStop) && workspace.paging().next() == Next::Lesson
+        || *intent == Intent::of(PlaybackAction::PreviousStop)
             && workspace.paging().previous() == Previous::Lesson
 }
 

@@ -20,7 +20,7 @@ impl App {
                     preferences.set_level(level);
                 }
             }
-            PageAction::PausePoints => preferences.toggle_pause_points(&mut session.player),
+            PageAction::WaitAtStops => preferences.toggle_waiting_at_stops(&mut session.player),
             PageAction::Menu => self.open_menu_at_selection(fx),
             PageAction::System => {
                 workspace.view.show_level(Level::AllControls, fx);

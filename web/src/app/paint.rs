@@ -56,7 +56,7 @@ pub(super) fn paint_elements(workspace: &Workspace, timeline_width: f64) {
     }
     let pane = workspace.pane();
     let at_us = shown_us(pane, &workspace.session.player);
-    let scale = Scale::new(pane.data.timeline.tip_us, &pane.data.pause_points_us);
+    let scale = Scale::new(pane.data.timeline.tip_us, &pane.data.stop_times_us);
     gauges::text(CLOCK_ID, &seconds(at_us));
     gauges::translate(PLAYHEAD_ID, Point::new(scale.fraction(at_us) * timeline_width, 0.0));
 }

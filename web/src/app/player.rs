@@ -349,7 +349,7 @@ impl App {
         let playback = Playback {
             playing: player.is_playing(),
             speed: player.speed_index,
-            pauses: player.stops_at_pause_points,
+            pauses: player.waits_at_stops,
             can_return: !workspace.previous_runs.is_empty(),
         };
         let node = workspace.pane().selected_actor().and_then(|id| data.frame.scene.actor(id));
@@ -360,7 +360,7 @@ impl App {
                 })}
                 frame={data.panel_frame.clone()}
                 timeline={data.timeline.clone()}
-                pause_points_us={data.pause_points_us.clone()}
+                stop_times_us={data.stop_times_us.clone()}
                 series={data.series.clone()}
                 actions={data.actions.clone()}
                 {playback}

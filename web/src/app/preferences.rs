@@ -9,7 +9,7 @@ use crate::session::player::Player;
 use crate::ui::intent::{Arrows, SingleKeys};
 
 const THEME_KEY: &str = "synod.theme";
-const PAUSE_POINTS_KEY: &str = "synod.beats";
+const WAITS_AT_STOPS_KEY: &str = "synod.beats";
 const SINGLE_KEYS_KEY: &str = "synod.keys";
 const ARROWS_KEY: &str = "synod.arrows";
 /// `web/shell/first-picture.js` reads it too.
@@ -37,13 +37,14 @@ impl<S: Store> Preferences<S> {
         }
     }
 
-    /// Whether to stop at pause points, if the user has chosen.
-    pub(super) fn pause_points(&self) -> Option<bool> {
-        self.store.read(PAUSE_POINTS_KEY).map(|value| value == "on")
+    /// Whether to wait at stops, if the user has chosen.
+    pub(super) fn scripted_stops(&self) -> Option<bool> {
+        self.store.read(WAITS_AT_STOPS_KEY).map(|value| value == "on")
     }
 
-    pub(super) fn toggle_pause_points(&self, player: &mut Player) {
-        self.store.write(PAUSE_POINTS_KEY, if player.toggle_pause_points() { "on" } else { "off" });
+    pub(super) fn toggle_waiting_at_stops(&self, player: &mut Player) {
+        self.store
+            .write(WAITS_AT_STOPS_KEY, if player.toggle_waiting_at_stops() { "on" } else { "off" });
     }
 
     /// The level at which a run with stops opens.

@@ -219,7 +219,7 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
     ) && props
         .frames
         .iter()
-        .any(|it| it.pause_point.is_some_and(|at| at + 1 == it.script.len()));
+        .any(|it| it.scripted_stop.is_some_and(|at| at + 1 == it.script.len()));
     let scenes: Vec<&Scene> = props.frames.iter().map(|frame| &frame.scene).collect();
     html! {
         <div

@@ -60,17 +60,17 @@ pub(crate) struct OpenDeck {
 pub(crate) struct Cursor {
     /// The index of the slide.
     pub(crate) slide: usize,
-    /// The number of the pause point, or 0 for the start of the slide.
-    pub(crate) pause_point: usize,
+    /// The number of the stop, or 0 for the start of the slide.
+    pub(crate) scripted_stop: usize,
 }
 
 impl Cursor {
     pub(crate) const fn start_of(slide: usize) -> Self {
-        Self { slide, pause_point: 0 }
+        Self { slide, scripted_stop: 0 }
     }
 
     pub(crate) const fn end_of(slide: usize) -> Self {
-        Self { slide, pause_point: usize::MAX }
+        Self { slide, scripted_stop: usize::MAX }
     }
 }
 
@@ -158,17 +158,17 @@ impl OpenDeck {
     /// counts from the start of the run, and only the script's own stops.
     pub(crate) fn place(&self, session: &Session) -> String {
         let stops = session.runs.stops();
-        let (in_run, pause_point) = match session.first_change {
+        let (in_run, scripted_stop) = match session.first_change {
             _ if self.card().is_some() => (0, 0),
-            Some(departure) => (departure.stop, departure.pause_point),
-            None => (stops.progress().reached, stops.pause_points_passed()),
+            Some(departure) => (departure.stop, departure.scripted_stop),
+            None => (stops.progress().reached, stops.scripted_stops_passed()),
         };
         let stop = self.stops.number(in_run);
-        // A pause point that a fault has left out still counts for `pause`.
-        let is_scripted = in_run == pause_point
+        // A stop that a fault has left out still counts for `pause`.
+        let is_scripted = in_run == scripted_stop
             && self.own_suspension_us.is_none_or(|at_us| session.at_us() < at_us);
-        if is_scripted && (stop == pause_point || session.first_change.is_some()) {
-            format!("pause={pause_point}")
+        if is_scripted && (stop == scripted_stop || session.first_change.is_some()) {
+            format!("pause={scripted_stop}")
         } else {
             format!("stop={stop}")
         }
@@ -225,7 +225,7 @@ impl OpenDeck {
             Some(_) => Some(0),
             None => start.stops.has_next().then_some(1),
         };
-        Self::seek(Moment::PausePoint(cursor.pause_point), session, fx);
+        Self::seek(Moment::ScriptedStop(cursor.scripted_stop), session, fx);
     }
 
     /// Goes to a slide. The simple player begins at its first stop, where there is something to see.
@@ -247,7 +247,7 @@ impl OpenDeck {
         self.first_stop == Some(1) && view.is_simple()
     }
 
-    /// Shows the start of the current slide with new runs, and plays to its first pause point.
+    /// Shows the start of the current slide with new runs, and plays to its first stop.
     pub(crate) fn restart_slide(
         &mut self,
         session: &mut Session,
@@ -261,7 +261,7 @@ impl OpenDeck {
 
     /// Moves on from the start of the current slide.
     pub(crate) fn seek(moment: Moment, session: &mut Session, fx: &mut Effects) {
-        // A slide with a suspension has stops, which count among its pause points.
+        // A slide with a suspension has generated stops, which count among its scripted stops.
         session.finish_planning(fx);
         moment.seek(&mut session.runs.active.run.simulation);
         Self::arrive(session, fx);

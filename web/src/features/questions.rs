@@ -1,6 +1,6 @@
 //! Questions and tasks: the reader's choice, the answer, and the verdict on a task.
 //!
-//! An answer is one more stop after the pause point that shows the outcome. It is no position of
+//! An answer is one more stop after the scripted stop that shows the outcome. It is no position of
 //! the run, so it ends when the playhead moves.
 
 mod quiz;
@@ -37,7 +37,7 @@ pub(crate) struct EarlyAnswer {
     pub(crate) is_shown: bool,
 }
 
-/// The step, the time and the pause point at the playhead.
+/// The step, the time and the stop at the playhead.
 type Playhead = (u64, u64, Option<usize>);
 
 impl Answers {
@@ -148,11 +148,11 @@ fn retry_task(
     view: &mut ViewState,
     fx: &mut Effects,
 ) {
-    let pause_point = session.runs.stops().pause_points_passed();
+    let scripted_stop = session.runs.stops().scripted_stops_passed();
     if let Some(deck) = deck {
-        return deck.show(Cursor { slide: deck.index, pause_point }, session, view, fx);
+        return deck.show(Cursor { slide: deck.index, scripted_stop }, session, view, fx);
     }
     session.return_to_script(fx);
     seek_time(&mut session.runs.active.run.simulation, 0);
-    OpenDeck::seek(Moment::PausePoint(pause_point), session, fx);
+    OpenDeck::seek(Moment::ScriptedStop(scripted_stop), session, fx);
 }

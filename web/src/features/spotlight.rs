@@ -1,5 +1,5 @@
-//! Chooses the spotlight of each pane: that of "Why?" while it is open, or else that of the pause
-//! point, answer or violation at the playhead. There is none while the run plays.
+//! Chooses the spotlight of each pane: that of "Why?" while it is open, or else that of the
+//! stop, answer or violation at the playhead. There is none while the run plays.
 
 use playback::spotlight::{Cue, of_subjects, subjects};
 use render::layout::Layout;

@@ -30,7 +30,7 @@ pub(crate) struct Playback {
     pub(crate) playing: bool,
     /// The index into [`SPEEDS`].
     pub(crate) speed: usize,
-    /// Whether playback stops at pause points.
+    /// Whether playback waits at stops.
     pub(crate) pauses: bool,
     /// Whether this run replaced another one, to which the user can return.
     pub(crate) can_return: bool,
@@ -40,8 +40,8 @@ pub(crate) struct Playback {
 pub(crate) struct FooterProps {
     pub(crate) frame: ByAddress<Frame>,
     pub(crate) timeline: ByAddress<Timeline>,
-    /// The times of the pause points that the run has reached.
-    pub(crate) pause_points_us: ByAddress<Vec<u64>>,
+    /// The times of the stops that the run has reached.
+    pub(crate) stop_times_us: ByAddress<Vec<u64>>,
     /// The metrics over time, for their alerts.
     pub(crate) series: ByAddress<Series>,
     /// The common faults for the selection, or for the leader.

@@ -318,7 +318,7 @@ mod tests {
         page.session.inject("isolate s3", fx);
         page.session.finish_planning(fx);
         while page.pane().run.simulation.outcome().is_none() {
-            page.session.seek(Seek::NextPausePoint, fx);
+            page.session.seek(Seek::NextStop, fx);
         }
         page.refresh(fx);
         let node = page.pane().nth_server(2).unwrap();

@@ -2,7 +2,7 @@
 //!
 //! The number of nodes is fixed when a run starts, so the run is played again with another setting.
 //! The new client's messages shift the other events by a few milliseconds. So the moment and the
-//! user's interventions are found again by their distance from a pause point, not by their time.
+//! user's interventions are found again by their distance from a stop, not by their time.
 
 use playback::{OpensAt, Seek, Simulation};
 use run_format::{SavedRun, Setting};
@@ -44,24 +44,24 @@ impl Run {
         let now_us = self.simulation.position().at_us;
         interventions.retain(|it| it.at_us <= now_us);
         let first_us = interventions.first().map_or(now_us, |it| it.at_us);
-        let mut passed = pause_points_us(&self.simulation);
+        let mut passed = stop_times_us(&self.simulation);
         passed.retain(|at_us| *at_us <= first_us);
 
         let mut saved = SavedRun { config, ..self.without_interventions() };
         catalog::drop_unused_names(&mut saved);
         let mut run = Self::open(saved, self.origin)?;
         let simulation = &mut run.simulation;
-        *simulation.added_pause_points_mut() = self.simulation.added_pause_points().to_vec();
+        *simulation.added_stops_mut() = self.simulation.added_stops().to_vec();
         for _ in &passed {
-            if pause_points_us(simulation).len() < passed.len() {
-                simulation.seek_through_violations(Seek::NextPausePoint);
+            if stop_times_us(simulation).len() < passed.len() {
+                simulation.seek_through_violations(Seek::NextStop);
             }
         }
         let old_us = passed.last().copied().unwrap_or(0);
         let new_us = simulation.position().at_us;
         let play_to = |simulation: &mut Simulation, at_us: u64| {
             let at_us = at_us - old_us + new_us;
-            // A seek to the present time would also take the steps that follow a pause point.
+            // A seek to the present time would also take the steps that follow a stop.
             if simulation.position().at_us < at_us {
                 simulation.seek_through_violations(Seek::To(at_us));
             }
@@ -81,10 +81,10 @@ impl Run {
     }
 }
 
-/// The times of the script's pause points up to the playhead, in order.
-fn pause_points_us(simulation: &Simulation) -> Vec<u64> {
+/// The times of the script's stops up to the playhead, in order.
+fn stop_times_us(simulation: &Simulation) -> Vec<u64> {
     let script = simulation.frame(Window::default()).script;
-    let reached = script.iter().filter(|action| action.pause_point).filter_map(|action| {
+    let reached = script.iter().filter(|action| action.scripted_stop).filter_map(|action| {
         if let ActionStatus::Done(at_us) = action.state { Some(at_us) } else { None }
     });
     reached.collect()

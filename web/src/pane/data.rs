@@ -44,8 +44,8 @@ pub(crate) struct PaneData {
     pub(crate) panel_frame: ByAddress<Frame>,
     pub(crate) layout: ByAddress<Layout>,
     pub(crate) timeline: ByAddress<Timeline>,
-    /// The times of the pause points that were reached, including those after the playhead.
-    pub(crate) pause_points_us: ByAddress<Vec<u64>>,
+    /// The times of the stops that were reached, including those after the playhead.
+    pub(crate) stop_times_us: ByAddress<Vec<u64>>,
     /// The metrics over time.
     pub(crate) series: ByAddress<Series>,
     pub(crate) event_log: ByAddress<EventLog>,
@@ -104,7 +104,7 @@ impl PaneData {
             layout: ByAddress::new(plan.lay_out(&frame.scene)),
             main_picture: MainPicture::Cluster,
             timeline: ByAddress::new(simulation.timeline().overview(MARKS_MAX)),
-            pause_points_us: ByAddress::default(),
+            stop_times_us: ByAddress::default(),
             series: ByAddress::new(simulation.metrics().series()),
             event_log: ByAddress::default(),
             filters_by_node: false,
@@ -199,7 +199,7 @@ impl PaneData {
 
     pub(crate) fn refresh_timeline(&mut self, simulation: &mut Simulation) {
         self.timeline = ByAddress::new(simulation.timeline().overview(MARKS_MAX));
-        self.record_pause_points();
+        self.record_stops();
         self.series = ByAddress::new(simulation.metrics().series());
     }
 
@@ -224,10 +224,10 @@ impl PaneData {
         }
     }
 
-    /// Seeking backwards keeps the later pause points, unless the run has diverged from them.
-    fn record_pause_points(&mut self) {
-        let pause_points = self.frame.script.iter().filter(|action| action.pause_point);
-        let reached = pause_points.filter_map(|action| match action.state {
+    /// Seeking backwards keeps the later stops, unless the run has diverged from them.
+    fn record_stops(&mut self) {
+        let scripted_stops = self.frame.script.iter().filter(|action| action.scripted_stop);
+        let reached = scripted_stops.filter_map(|action| match action.state {
             ActionStatus::Done(at_us) => Some(at_us),
             ActionStatus::Pending
             | ActionStatus::Waiting(_)
@@ -235,9 +235,9 @@ impl PaneData {
             | ActionStatus::Suspended => None,
         });
         let reached: Vec<u64> = reached.collect();
-        let is_past_tip = self.pause_points_us.iter().any(|at_us| self.timeline.tip_us < *at_us);
-        if is_past_tip || !self.pause_points_us.starts_with(&reached) {
-            self.pause_points_us = ByAddress::new(reached);
+        let is_past_tip = self.stop_times_us.iter().any(|at_us| self.timeline.tip_us < *at_us);
+        if is_past_tip || !self.stop_times_us.starts_with(&reached) {
+            self.stop_times_us = ByAddress::new(reached);
         }
     }
 

@@ -46,11 +46,11 @@ pub(crate) struct Run {
 pub(crate) enum Origin {
     /// The user created it on this page.
     Page,
-    /// A built-in scenario, or a restored run that was stopping at its pause points.
+    /// A built-in scenario, or a restored run that was stopping at its stops.
     Scenario,
     Link,
-    /// A link that asks to stop at pause points.
-    LinkWithPausePoints,
+    /// A link that asks to wait at stops.
+    LinkWithStops,
     File,
     /// A playground, or a link to one.
     Playground,
@@ -64,7 +64,7 @@ impl Origin {
         match self {
             Self::Playground => Meaning::Free,
             Self::EditedSlide => Meaning::Script,
-            Self::Page | Self::Scenario | Self::Link | Self::LinkWithPausePoints | Self::File => {
+            Self::Page | Self::Scenario | Self::Link | Self::LinkWithStops | Self::File => {
                 Meaning::WhatIf
             }
         }
@@ -74,7 +74,7 @@ impl Origin {
         match link.form {
             Form::File => Self::File,
             Form::Link if link.options.playground => Self::Playground,
-            Form::Link if link.options.pauses => Self::LinkWithPausePoints,
+            Form::Link if link.options.pauses => Self::LinkWithStops,
             Form::Link => Self::Link,
         }
     }
@@ -87,8 +87,8 @@ impl Run {
         let mut simulation =
             Simulation::open(system.system, &saved).map_err(|error| error.to_string())?;
         // The stops of a shared slide are not the reader's, whose faults therefore suspend them.
-        if origin == Origin::LinkWithPausePoints {
-            simulation.added_pause_points_mut().clear();
+        if origin == Origin::LinkWithStops {
+            simulation.added_stops_mut().clear();
         }
         simulation.set_meaning(origin.meaning());
         let is_default = saved == (system.default_run)();
@@ -240,7 +240,7 @@ fn not_a_run(content: &str) -> ReadError {
 /// A run with other code, and without the digests and the verdict that held for the old code.
 pub(crate) fn with_program(mut saved: SavedRun, program: &Program) -> SavedRun {
     if saved.source == FAILED_CHECK {
-        let verdict = saved.script.iter().rposition(|action| action.pause_point);
+        let verdict = saved.script.iter().rposition(|action| action.scripted_stop);
         verdict.into_iter().for_each(|index| _ = saved.script.remove(index));
         saved.source.clear();
     }

@@ -75,7 +75,7 @@ pub(crate) fn base() -> String {
     address.split(['?', '#']).next().unwrap_or_default().to_owned()
 }
 
-/// The state that the URL encodes: the run's version and time, the slide with its pause point and
+/// The state that the URL encodes: the run's version and time, the slide with its stop and
 /// the value of its slider, and the view options.
 pub(crate) type AddressState = (u64, u64, Option<[usize; 3]>, [&'static str; 6]);
 

@@ -49,7 +49,7 @@ impl Session {
 /// Whether this is an edited slide with stops at the times of its events, which a new client shifts.
 fn has_recorded_stops(run: &Run) -> bool {
     let is_recorded =
-        |action: &Action| action.is_generated() && action.pause_point && action.at_us().is_some();
+        |action: &Action| action.is_generated() && action.scripted_stop && action.at_us().is_some();
     run.origin == Origin::EditedSlide && run.saved.script.iter().any(is_recorded)
 }
 
@@ -66,7 +66,7 @@ mod tests {
     fn at_question(scenario: &str) -> Workspace {
         let mut workspace = workspace(&format!("#scenario={scenario}"));
         while workspace.stops().question().is_none() {
-            workspace.session.seek(Seek::NextPausePoint, &mut Effects::default());
+            workspace.session.seek(Seek::NextStop, &mut Effects::default());
         }
         workspace
     }

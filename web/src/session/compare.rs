@@ -50,7 +50,7 @@ impl Session {
             Origin::Page
             | Origin::Scenario
             | Origin::Link
-            | Origin::LinkWithPausePoints
+            | Origin::LinkWithStops
             | Origin::File => Origin::Page,
         };
         let run = Run::open(saved, origin)?;

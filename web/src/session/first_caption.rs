@@ -9,13 +9,13 @@ use crate::ui::effect::Effects;
 
 impl Session {
     /// Goes to the first caption or question of a scenario that was just opened, and waits there
-    /// unless the reader has turned pause points off.
+    /// unless the reader has turned stops off.
     pub(crate) fn seek_first_caption(&mut self, fx: &mut Effects) {
         let run = &mut self.runs.active.run;
         seek_first_caption(&mut run.simulation, &run.saved);
         self.player.reset(self.at_us());
         self.refresh(fx);
-        if self.player.stops_at_pause_points { self.pause(fx) } else { self.play() }
+        if self.player.waits_at_stops { self.pause(fx) } else { self.play() }
     }
 }
 
@@ -40,7 +40,7 @@ mod tests {
             let is_authored = texts.any(|it| !it.is_empty() && shown.contains(it));
             let now_us = page.session.at_us();
             let has_skipped = script.iter().any(|it| {
-                (it.pause_point || !it.caption.is_empty())
+                (it.scripted_stop || !it.caption.is_empty())
                     && matches!(it.state, ActionStatus::Done(at_us) if at_us < now_us)
             });
             if !is_authored || has_skipped || page.session.player.is_busy() {
@@ -81,7 +81,7 @@ mod tests {
     }
 
     #[test]
-    fn plays_on_if_pause_points_are_off() {
+    fn plays_on_if_stops_are_off() {
         let mut page = workspace("");
         page.session.player.pause_preference = Some(false);
         page.follow_link(&Link::parse("#scenario=election"), &mut Effects::default()).unwrap();

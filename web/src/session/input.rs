@@ -18,8 +18,8 @@ impl Session {
             PlaybackAction::GoToEnd => {
                 self.seek(Seek::AfterStep(self.runs.active.position().tip_step), fx);
             }
-            PlaybackAction::NextPausePoint => self.next_stop(fx),
-            PlaybackAction::PreviousPausePoint => self.seek(Seek::PreviousPausePoint, fx),
+            PlaybackAction::NextStop => self.next_stop(fx),
+            PlaybackAction::PreviousStop => self.seek(Seek::PreviousStop, fx),
         }
     }
 

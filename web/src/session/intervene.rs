@@ -87,7 +87,7 @@ impl Session {
         let stops = self.runs.stops();
         self.first_change.get_or_insert(Departure {
             stop: stops.progress().reached,
-            pause_point: stops.pause_points_passed(),
+            scripted_stop: stops.scripted_stops_passed(),
             at_us: stops.run().simulation.position().at_us,
         });
     }
@@ -102,14 +102,14 @@ impl Session {
         }
         self.go_on_if_free();
         self.runs.plan_consequences(self.player.clock);
-        let was_playing_to_pause_point = self.player.cancel_play_to_pause_point();
+        let was_playing_to_stop = self.player.cancel_play_to_stop();
         let (active, other) = self.runs.simulations();
         self.player.narrate_change(active, other);
         self.refresh(fx);
         fx.invalidate(Derived::AltText);
         fx.invalidate(Derived::SavedRun);
-        if was_playing_to_pause_point {
-            // The change may have moved or removed the next pause point.
+        if was_playing_to_stop {
+            // The change may have moved or removed the next stop.
             self.play_towards_stop();
         }
         self.pass_stops_in_free_play();

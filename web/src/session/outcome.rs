@@ -17,10 +17,10 @@ impl Session {
         self.refresh(fx);
     }
 
-    /// Lets a run that plays without an author's pause points go on after a fault, up to its outcome.
+    /// Lets a run that plays without an author's stops go on after a fault, up to its outcome.
     pub(super) fn pass_stops_in_free_play(&mut self) {
         let stops = self.runs.stops();
-        let is_free = stops.what_if().is_some() && !stops.has_pause_points();
+        let is_free = stops.what_if().is_some() && !stops.has_scripted_stops();
         let may_pause = self.player.pause_preference != Some(false);
         if is_free && may_pause && self.player.mode == Mode::Playing {
             self.player.mode = Mode::ToOutcome;
@@ -40,7 +40,7 @@ impl Session {
             return;
         };
         for _ in reached + 1..count {
-            pane.run.simulation.seek(Seek::NextPausePoint, u32::MAX);
+            pane.run.simulation.seek(Seek::NextStop, u32::MAX);
         }
     }
 }

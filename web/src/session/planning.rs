@@ -94,9 +94,9 @@ mod tests {
     fn at_second_stop() -> Session {
         let mut session = workspace("#scenario=election").session;
         let fx = &mut Effects::default();
-        session.seek(Seek::NextPausePoint, fx);
+        session.seek(Seek::NextStop, fx);
         session.inject("crash leader", fx);
-        session.seek(Seek::NextPausePoint, fx);
+        session.seek(Seek::NextStop, fx);
         session
     }
 

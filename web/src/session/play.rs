@@ -83,7 +83,7 @@ impl Session {
         match std::mem::replace(&mut self.player.suspended, Mode::Paused) {
             Mode::Paused => {}
             Mode::Playing => self.play(),
-            Mode::ToPausePoint => self.play_towards_stop(),
+            Mode::ToStop => self.play_towards_stop(),
             Mode::ToOutcome => {
                 self.play();
                 self.player.mode = Mode::ToOutcome;
@@ -98,7 +98,7 @@ impl Session {
 
     /// Seeks, and resolves a `window.synod` call on arrival.
     pub(crate) fn seek_and_reply(&mut self, target: Seek, reply: Option<Reply>, fx: &mut Effects) {
-        self.player.cancel_play_to_pause_point();
+        self.player.cancel_play_to_stop();
         self.is_next_stop_unreachable = false;
         // Dragging the playhead does not stop playback.
         let resumes = self.player.will_play() && matches!(target, Seek::To(_));
@@ -159,7 +159,7 @@ impl Session {
         let finished = self.player.continue_seek(&mut self.runs.active.run.simulation, budget_ms);
         let Some((seek, stop)) = finished else { return };
         self.refresh(fx);
-        if seek.target == Seek::NextPausePoint
+        if seek.target == Seek::NextStop
             && stop == StopReason::Violation
             && self.is_violation_scripted()
         {
@@ -199,8 +199,7 @@ impl Session {
         }
         // The active run sets the clock, but playback has to wait at the stops of the talk.
         let shown = self.runs.active.slot;
-        let has_swapped =
-            self.player.heeds_pause_points() && self.swap_to(self.runs.stops().slot());
+        let has_swapped = self.player.heeds_stops() && self.swap_to(self.runs.stops().slot());
         let needs_render = self.play_frame(frame, fx);
         if has_swapped {
             self.sync_fully(fx);
@@ -221,7 +220,7 @@ impl Session {
         if is_out_of_time || stop.is_some_and(|reason| self.halts_at(reason)) {
             self.player.arrived_ms = frame.started_ms;
             self.refresh_frames();
-            if stop == Some(StopReason::PausePoint) && self.is_outcome_ahead() {
+            if stop == Some(StopReason::ScriptedStop) && self.is_outcome_ahead() {
                 self.invalidate_panels(fx);
             } else {
                 self.pause(fx);
@@ -258,16 +257,14 @@ impl Session {
 
     fn halts_at(&self, reason: StopReason) -> bool {
         match reason {
-            StopReason::PausePoint => true,
+            StopReason::ScriptedStop => true,
             StopReason::Violation
                 if self.is_free()
                     && self.runs.active.run.simulation.is_last_violation_expected() =>
             {
                 false
             }
-            StopReason::Violation => {
-                !(self.player.heeds_pause_points() && self.is_violation_scripted())
-            }
+            StopReason::Violation => !(self.player.heeds_stops() && self.is_violation_scripted()),
             // A playground in which nothing is due waits for the user.
             StopReason::Idle => !self.is_free(),
             StopReason::Reached | StopReason::StepLimit | StopReason::TimedOut => false,

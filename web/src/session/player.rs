@@ -1,8 +1,7 @@
 //! The playback clock: how far each frame advances a simulation, within a time budget.
 
 use playback::{
-    AtPausePoints, FreeCaption, FreePace, Headline, Pace, PairedRun, Rest, Seek, Simulation,
-    StopReason,
+    AtStops, FreeCaption, FreePace, Headline, Pace, PairedRun, Rest, Seek, Simulation, StopReason,
 };
 use view_model::{Frame, Narration};
 
@@ -54,8 +53,8 @@ pub(crate) struct PendingSeek {
 pub(crate) enum Mode {
     Paused,
     Playing,
-    /// Playing at Auto speed to the next pause point, whatever the user's settings.
-    ToPausePoint,
+    /// Playing at Auto speed to the next stop, whatever the user's settings.
+    ToStop,
     /// Playing through the stops of what-if mode, up to the outcome.
     ToOutcome,
 }
@@ -73,10 +72,10 @@ pub(crate) struct Player {
     /// Simulated seconds per real second, or `None` for Auto.
     pub(crate) speed: Option<f64>,
     pub(crate) motion: Motion,
-    pub(crate) stops_at_pause_points: bool,
-    /// The user's choice for `stops_at_pause_points`, which overrides each run's default.
+    pub(crate) waits_at_stops: bool,
+    /// The user's choice for `waits_at_stops`, which overrides each run's default.
     pub(crate) pause_preference: Option<bool>,
-    /// When playback last stopped by itself, such as at a pause point.
+    /// When playback last stopped by itself, such as at a stop.
     pub(super) arrived_ms: f64,
     pub(crate) clock: Clock,
     /// The time beyond which the next frame does not play, because **Show me** has its turn there.
@@ -105,7 +104,7 @@ impl Player {
             speed_index: 0,
             speed: None,
             motion,
-            stops_at_pause_points: false,
+            waits_at_stops: false,
             pause_preference,
             arrived_ms: f64::NEG_INFINITY,
             clock,
@@ -124,38 +123,38 @@ impl Player {
         (self.pending_seek, self.suspended) = (None, Mode::Paused);
         self.reset(run.simulation.position().at_us);
         let has_question = run.saved.script.iter().any(|action| !action.question.is_empty());
-        self.stops_at_pause_points =
+        self.waits_at_stops =
             self.pause_preference.unwrap_or(has_question) || self.stops_for_origin(run.origin);
     }
 
-    /// Whether a run without questions stops at its pause points.
+    /// Whether a run without questions waits at its stops.
     pub(crate) fn stops_for_origin(&self, origin: Origin) -> bool {
         self.pause_preference.unwrap_or(matches!(
             origin,
-            Origin::Scenario | Origin::LinkWithPausePoints | Origin::EditedSlide
+            Origin::Scenario | Origin::LinkWithStops | Origin::EditedSlide
         ))
     }
 
     /// Returns the new setting, which also applies to later runs.
-    pub(crate) const fn toggle_pause_points(&mut self) -> bool {
-        self.stops_at_pause_points = !self.stops_at_pause_points;
-        self.pause_preference = Some(self.stops_at_pause_points);
-        self.stops_at_pause_points
+    pub(crate) const fn toggle_waiting_at_stops(&mut self) -> bool {
+        self.waits_at_stops = !self.waits_at_stops;
+        self.pause_preference = Some(self.waits_at_stops);
+        self.waits_at_stops
     }
 
     pub(crate) fn is_playing(&self) -> bool {
         self.mode != Mode::Paused
     }
 
-    /// Whether playback returns at each pause point.
-    pub(super) fn heeds_pause_points(&self) -> bool {
-        self.stops_at_pause_points || self.mode != Mode::Playing
+    /// Whether playback returns at each stop.
+    pub(super) fn heeds_stops(&self) -> bool {
+        self.waits_at_stops || self.mode != Mode::Playing
     }
 
     /// Whether a reader who follows the stops is on the way from one to the next. A single step has
     /// its own narration.
     pub(crate) fn is_between_stops(&self, frame: &Frame) -> bool {
-        let follows_stops = self.stops_at_pause_points || self.mode == Mode::ToPausePoint;
+        let follows_stops = self.waits_at_stops || self.mode == Mode::ToStop;
         follows_stops && !self.has_stepped() && (self.is_playing() || frame.stops.here.is_none())
     }
 
@@ -174,9 +173,9 @@ impl Player {
         self.is_playing() || self.pending_seek.as_ref().is_some_and(|seek| seek.resumes)
     }
 
-    /// Pauses if the run is playing to a pause point, and returns whether it was.
-    pub(super) fn cancel_play_to_pause_point(&mut self) -> bool {
-        let was_playing = self.mode == Mode::ToPausePoint;
+    /// Pauses if the run is playing to a stop, and returns whether it was.
+    pub(super) fn cancel_play_to_stop(&mut self) -> bool {
+        let was_playing = self.mode == Mode::ToStop;
         if was_playing {
             self.mode = Mode::Paused;
         }
@@ -321,10 +320,7 @@ impl Player {
         self.elapsed_ms += frame.elapsed_ms;
         self.step_narration = None;
         let limit_us = self.limit_us.take().unwrap_or(u64::MAX);
-        match self
-            .speed
-            .filter(|_| self.mode != Mode::ToPausePoint && self.motion == Motion::Smooth)
-        {
+        match self.speed.filter(|_| self.mode != Mode::ToStop && self.motion == Motion::Smooth) {
             Some(speed) => {
                 (self.pace, self.other_pace, self.free_pace) = (None, None, None);
                 let target_us = self.anchor_us + round_to_u64(self.elapsed_ms * speed * 1000.0);
@@ -356,9 +352,9 @@ impl Player {
         let stop =
             pace.advance(run, self.elapsed_ms, limit_us, &mut || has_budget(frame, self.clock));
         self.anchor(run.position().at_us);
-        let stop = stop.filter(|stop| *stop != StopReason::PausePoint || self.heeds_pause_points());
+        let stop = stop.filter(|stop| *stop != StopReason::ScriptedStop || self.heeds_stops());
         // A stop that the user has added has a caption of its own.
-        self.free_pace.take_if(|_| stop == Some(StopReason::PausePoint));
+        self.free_pace.take_if(|_| stop == Some(StopReason::ScriptedStop));
         stop
     }
 
@@ -369,14 +365,14 @@ impl Player {
         frame: AnimationFrame,
     ) -> Option<StopReason> {
         self.free_pace = None;
-        let pauses = self.heeds_pause_points();
+        let pauses = self.heeds_stops();
         let (now_ms, lookahead) = (frame.started_ms, lookahead(other.as_deref()));
         let pace = self.pace.get_or_insert_with(|| Pace::new(active, now_ms, lookahead));
         let mut paired = other.map(|other| {
             let pace = self.other_pace.get_or_insert_with(|| Pace::new(other, now_ms, lookahead));
             PairedRun { pace, simulation: other }
         });
-        if self.mode == Mode::ToPausePoint {
+        if self.mode == Mode::ToStop {
             pace.head_for_stop(active, paired.as_mut(), now_ms);
         }
         if self.motion == Motion::Reduced {
@@ -388,12 +384,12 @@ impl Player {
             if let Some(PairedRun { pace, simulation: other }) = paired {
                 pace.catch_up(other, to_f64(active.position().at_us), now_ms);
             }
-            return stop.filter(|stop| *stop != StopReason::PausePoint || pauses);
+            return stop.filter(|stop| *stop != StopReason::ScriptedStop || pauses);
         }
         let mut has_time = || has_budget(frame, self.clock);
-        let at_pause_points = if pauses { AtPausePoints::Pause } else { AtPausePoints::Continue };
+        let at_stops = if pauses { AtStops::Pause } else { AtStops::Continue };
         let times = (now_ms, frame.elapsed_ms);
-        let stop = pace.advance(active, paired, times, at_pause_points, &mut has_time);
+        let stop = pace.advance(active, paired, times, at_stops, &mut has_time);
         self.anchor(active.position().at_us);
         stop
     }
@@ -408,13 +404,13 @@ impl Player {
             let progress = run.advance(target_us, run.steps_per_slice());
             let stop = match progress.stop {
                 StopReason::Reached => return None,
-                StopReason::PausePoint if !self.heeds_pause_points() => continue,
+                StopReason::ScriptedStop if !self.heeds_stops() => continue,
                 StopReason::StepLimit if has_budget(frame, self.clock) => continue,
                 // Simulated time slows down, so that the page stays responsive.
                 StopReason::StepLimit => None,
                 StopReason::Violation
                 | StopReason::Idle
-                | StopReason::PausePoint
+                | StopReason::ScriptedStop
                 | StopReason::TimedOut => Some(progress.stop),
             };
             self.anchor(progress.at_us);

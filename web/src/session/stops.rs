@@ -4,8 +4,8 @@
 //! Invariant: the stops belong to the talk, and not to whichever run of a comparison the user has
 //! made active. So the page reads them only through [`Stops`].
 
-use catalog::decks::pause_points_reached;
-use playback::{NextPausePoint, OpensAt, ScriptProgress, Seek};
+use catalog::decks::scripted_stops_reached;
+use playback::{NextStop, OpensAt, ScriptProgress, Seek};
 use view_model::{ActionStatus, Frame, StopProgress, TaskState, WhatIf};
 
 use super::Session;
@@ -64,12 +64,12 @@ impl<'a> Stops<'a> {
 
     /// Whether there is any stop, scripted or generated.
     pub(crate) fn exist(self) -> bool {
-        self.what_if().is_some() || self.has_pause_points()
+        self.what_if().is_some() || self.has_scripted_stops()
     }
 
     /// Whether an author has set any.
-    pub(crate) fn has_pause_points(self) -> bool {
-        self.frame().script.iter().any(|action| action.pause_point)
+    pub(crate) fn has_scripted_stops(self) -> bool {
+        self.frame().script.iter().any(|action| action.scripted_stop)
     }
 
     pub(crate) fn progress(self) -> StopProgress {
@@ -82,27 +82,27 @@ impl<'a> Stops<'a> {
     }
 
     /// The index of the action at which the playhead waits.
-    pub(crate) fn pause_point(self) -> Option<usize> {
-        self.frame().pause_point
+    pub(crate) fn scripted_stop(self) -> Option<usize> {
+        self.frame().scripted_stop
     }
 
-    pub(crate) fn pause_points_passed(self) -> usize {
-        pause_points_reached(self.frame()).0
+    pub(crate) fn scripted_stops_passed(self) -> usize {
+        scripted_stops_reached(self.frame()).0
     }
 
-    /// Whether the script has a pause point that only a return to it can reach.
-    pub(crate) fn has_suspended_pause_point(self) -> bool {
+    /// Whether the script has a stop that only a return to it can reach.
+    pub(crate) fn has_suspended_stop(self) -> bool {
         let script = &self.frame().script;
-        script.iter().any(|action| action.pause_point && action.state == ActionStatus::Suspended)
+        script.iter().any(|action| action.scripted_stop && action.state == ActionStatus::Suspended)
     }
 
-    pub(crate) fn find_next(self) -> NextPausePoint {
-        self.run().simulation.next_pause_point(LOOKAHEAD_STEPS)
+    pub(crate) fn find_next(self) -> NextStop {
+        self.run().simulation.next_scripted_stop(LOOKAHEAD_STEPS)
     }
 
     /// Whether the run can reach another stop.
     fn is_next_ahead(self) -> bool {
-        matches!(self.find_next(), NextPausePoint::At(_) | NextPausePoint::BeyondLimit)
+        matches!(self.find_next(), NextStop::At(_) | NextStop::BeyondLimit)
     }
 
     /// The time of the next stop in microseconds, if that is a generated one.
@@ -112,15 +112,15 @@ impl<'a> Stops<'a> {
 
     /// The question at the playhead.
     pub(crate) fn question(self) -> Option<&'a str> {
-        let question = &self.frame().script[self.pause_point()?].question;
+        let question = &self.frame().script[self.scripted_stop()?].question;
         (!question.is_empty()).then_some(question)
     }
 
-    /// The task that the user is solving: that of the last pause point reached, if it sets one.
+    /// The task that the user is solving: that of the last stop reached, if it sets one.
     pub(crate) fn open_task(self) -> Option<&'a str> {
-        let pause_points = self.frame().script.iter().filter(|action| action.pause_point);
+        let scripted_stops = self.frame().script.iter().filter(|action| action.scripted_stop);
         let passed =
-            pause_points.take_while(|action| matches!(action.state, ActionStatus::Done(_)));
+            scripted_stops.take_while(|action| matches!(action.state, ActionStatus::Done(_)));
         let last = passed.last()?;
         last.is_task.then_some(&last.question)
     }
@@ -144,11 +144,11 @@ impl Session {
             self.play();
             fx.notify(UNREACHABLE);
         } else if self.player.is_playing() {
-            self.seek(Seek::NextPausePoint, fx);
+            self.seek(Seek::NextStop, fx);
             self.player.arrived_ms = (self.player.clock)();
         } else {
             self.play();
-            self.player.mode = Mode::ToPausePoint;
+            self.player.mode = Mode::ToStop;
         }
     }
 
@@ -156,7 +156,7 @@ impl Session {
     pub(crate) fn play_towards_stop(&mut self) {
         self.play();
         if self.runs.stops().is_next_ahead() {
-            self.player.mode = Mode::ToPausePoint;
+            self.player.mode = Mode::ToStop;
         }
     }
 

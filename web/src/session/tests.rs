@@ -83,13 +83,13 @@ fn long_seek_draws_only_where_it_ends() {
 }
 
 #[test]
-fn second_page_down_jumps_to_pause_point() {
+fn second_page_down_jumps_to_stop() {
     let (mut session, mut fx) = lesson();
     session.next_stop(&mut fx);
-    assert_eq!(session.player.mode, Mode::ToPausePoint);
+    assert_eq!(session.player.mode, Mode::ToStop);
     session.next_stop(&mut fx);
     assert_eq!(
-        (session.player.mode, session.runs.stops().pause_points_passed()),
+        (session.player.mode, session.runs.stops().scripted_stops_passed()),
         (Mode::Paused, 1)
     );
 }
@@ -101,7 +101,7 @@ fn closing_dialog_resumes_unless_seeked() {
     session.suspend(&mut fx);
     assert_eq!(session.player.mode, Mode::Paused);
     session.resume();
-    assert_eq!(session.player.mode, Mode::ToPausePoint);
+    assert_eq!(session.player.mode, Mode::ToStop);
     session.suspend(&mut fx);
     session.seek(Seek::Step, &mut fx);
     session.resume();
@@ -129,10 +129,10 @@ fn interventions_are_mirrored_until_disabled() {
     assert_eq!(intervention_counts(&mut session), [0, 1]);
 }
 
-/// The first lesson, in which s1 crashes at the third pause point.
+/// The first lesson, in which s1 crashes at the third stop.
 fn what_if() -> (Session, Effects) {
     let (mut session, mut fx) = lesson();
-    (0..3).for_each(|_| session.seek(Seek::NextPausePoint, &mut fx));
+    (0..3).for_each(|_| session.seek(Seek::NextStop, &mut fx));
     session.inject("crash s1", &mut fx);
     (session, fx)
 }
@@ -163,7 +163,7 @@ fn closing_baseline_restores_previous_comparison() {
         (first.suspension, second.map(|it| (it.seed, it.suspension))),
         (None, Some((77, None)))
     );
-    assert_eq!(session.runs.stops().pause_points_passed(), 3);
+    assert_eq!(session.runs.stops().scripted_stops_passed(), 3);
 }
 
 #[test]
@@ -176,7 +176,7 @@ fn ending_comparison_keeps_active_run() {
 }
 
 #[test]
-fn run_without_pause_points_plays_up_to_the_outcome_of_a_fault() {
+fn run_without_stops_plays_up_to_the_outcome_of_a_fault() {
     let (mut session, fx) = (workspace("").session, &mut Effects::default());
     session.seek(Seek::To(1_000_000), fx);
     session.player.set_speed(9, session.at_us());

@@ -82,9 +82,9 @@ impl Session {
     /// Makes the open runs wait at their stops. A fault is then the audience's, which no later
     /// caption has foreseen, so it suspends those of the talk's own author too.
     pub(crate) fn play_as_slide(&mut self) {
-        self.player.stops_at_pause_points = true;
+        self.player.waits_at_stops = true;
         for pane in self.runs.iter_mut() {
-            pane.run.simulation.added_pause_points_mut().clear();
+            pane.run.simulation.added_stops_mut().clear();
         }
     }
 

@@ -19,11 +19,11 @@ mod menu;
 mod model_check;
 mod overview;
 mod partition;
-mod pause_point_form;
 mod playback_options;
 mod qr;
 mod rename;
 mod share;
+mod stop_form;
 mod thumbnail;
 mod version;
 
@@ -57,9 +57,7 @@ use crate::base::ByAddress;
 use crate::ports::storage::StorageArea;
 use crate::session::Session;
 use crate::ui::effect::{Effect, Effects};
-use crate::ui::intent::{
-    Action, DialogAction, Image, Intent, NewPausePoint, SingleKeys, ToolAction,
-};
+use crate::ui::intent::{Action, DialogAction, Image, Intent, NewStop, SingleKeys, ToolAction};
 use crate::ui::slot::Slot;
 use crate::workspace::Workspace;
 
@@ -96,7 +94,7 @@ pub(crate) enum Dialog {
     },
     ModelCheck,
     /// "Add a stop here".
-    NewPausePoint,
+    NewStop,
     Overview,
     Partition,
     Playback,
@@ -150,7 +148,7 @@ impl Dialog {
 
     fn of_action(action: DialogAction, workspace: &Workspace) -> Self {
         match action {
-            DialogAction::AddPause => Self::NewPausePoint,
+            DialogAction::AddPause => Self::NewStop,
             DialogAction::Bugs => Self::Bugs,
             DialogAction::Compare => Self::Compare,
             DialogAction::Experiments => Self::Experiments,
@@ -180,7 +178,7 @@ impl Dialog {
             | Self::Glossary { .. }
             | Self::Help
             | Self::ModelCheck
-            | Self::NewPausePoint { .. }
+            | Self::NewStop { .. }
             | Self::Overview
             | Self::Playback
             | Self::Qr { .. }
@@ -214,7 +212,7 @@ pub(crate) struct Dialogs {
     pub(crate) model_check: ModelCheckState,
     pub(crate) experiment: ExperimentState,
     /// What has been typed into "Add a stop here", until it is added.
-    pause: NewPausePoint,
+    pause: NewStop,
     /// The scenarios of the gallery with their thumbnails. They are parsed on first use.
     cards: OnceCell<ByAddress<Vec<Card>>>,
     /// The course, with the reader's progress when the gallery was opened.
@@ -240,7 +238,7 @@ impl Dialogs {
             share: ShareState::default(),
             model_check: ModelCheckState::Idle,
             experiment: ExperimentState::default(),
-            pause: NewPausePoint::default(),
+            pause: NewStop::default(),
             cards: OnceCell::new(),
             lessons: ByAddress::new(Vec::new()),
         }
@@ -300,14 +298,14 @@ impl Dialogs {
         self.switch_to(Dialog::Qr { url }, fx);
     }
 
-    pub(crate) fn open_pause_point_form(&mut self, session: &mut Session, fx: &mut Effects) {
+    pub(crate) fn open_stop_form(&mut self, session: &mut Session, fx: &mut Effects) {
         session.pause(fx);
         // The first run of a comparison has the captions.
         session.activate(Slot::First, fx);
         self.pause.restore();
         // The stop that was chosen before may belong to another run.
         self.pause.answer_at = None;
-        self.open = Some(Dialog::NewPausePoint);
+        self.open = Some(Dialog::NewStop);
     }
 
     pub(crate) fn report_copy(&mut self, result: CopyResult, fx: &mut Effects) {
@@ -423,7 +421,7 @@ impl Dialogs {
             Dialog::ModelCheck => {
                 ("Model check", "", self.model_check.view(system, &data.frame, &intent))
             }
-            Dialog::NewPausePoint => ("Add a stop here", "", self.pause.view(pane, notice, intent)),
+            Dialog::NewStop => ("Add a stop here", "", self.pause.view(pane, notice, intent)),
             Dialog::Overview => {
                 let open = workspace.deck.as_ref()?;
                 let (deck, titles, index) = (open.deck.clone(), open.titles.clone(), open.index);

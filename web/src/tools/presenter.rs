@@ -61,7 +61,7 @@ impl Presenter {
         self.is_print_pending = true;
     }
 
-    /// Lays out the handout of the open deck or run. A run without pause points has none.
+    /// Lays out the handout of the open deck or run. A run without stops has none.
     pub(crate) fn prepare_handout(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
         workspace.session.pause(fx);
         let has_handout = workspace.deck.is_some() || workspace.stops().exist();

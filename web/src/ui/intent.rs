@@ -21,7 +21,7 @@ mod workbench;
 
 pub(crate) use self::action::Action;
 pub(crate) use self::comparison::{ComparisonAction, ComparisonIntent, Variation};
-pub(crate) use self::deck::{DeckIntent, Edit, Field, NewPausePoint, PauseEdit, SolutionField};
+pub(crate) use self::deck::{DeckIntent, Edit, Field, NewStop, PauseEdit, SolutionField};
 pub(crate) use self::diagram::{DiagramFile, DiagramIntent, DiagramOption};
 pub(crate) use self::dialog::{
     DialogAction, DialogIntent, ExportAction, Image, ShareIntent, SharePanel, ShareScope,
@@ -129,7 +129,7 @@ impl Intent {
                 )
                 | Self::Comparison(ComparisonIntent::Mirror(_))
                 | Self::Do(
-                    Action::Page(PageAction::PausePoints | PageAction::Theme)
+                    Action::Page(PageAction::WaitAtStops | PageAction::Theme)
                         | Action::Playback(NextKeyEvent | PreviousKeyEvent)
                 )
         )
@@ -161,7 +161,7 @@ pub(crate) fn from_key_press(press: &KeyPress, single_keys: SingleKeys) -> Optio
 /// In a deck, the keys of presentation programs and remotes replace three keys of the page.
 pub(crate) fn in_deck(intent: Intent) -> Intent {
     let replacements = [
-        (Action::Page(PageAction::PausePoints), Action::Page(PageAction::Blank)),
+        (Action::Page(PageAction::WaitAtStops), Action::Page(PageAction::Blank)),
         (Action::Dialog(DialogAction::Compare), Action::Dialog(DialogAction::Overview)),
         (Action::Dialog(DialogAction::Experiments), Action::Dialog(DialogAction::QrCode)),
     ];

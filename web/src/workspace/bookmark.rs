@@ -23,7 +23,7 @@ pub(crate) struct Bookmark {
 
 /// A place in a deck.
 struct SlideMark {
-    /// The deck, the slide and the pause point, without the presenter's changes.
+    /// The deck, the slide and the stop, without the presenter's changes.
     fragment: String,
     /// The deck, if it is too long for a link.
     long_deck: Option<ByAddress<Deck>>,
@@ -50,7 +50,7 @@ impl Workspace {
         let position = self.pane().position();
         let slide = self.deck.as_ref().map(|deck| {
             let value = deck.slider.as_ref().map_or(0, |slider| slider.index);
-            [deck.index, self.stops().pause_points_passed(), value]
+            [deck.index, self.stops().scripted_stops_passed(), value]
         });
         (position.version, position.at_us, slide, self.view.link_options(&self.session).parts())
     }

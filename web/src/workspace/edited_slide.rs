@@ -210,7 +210,7 @@ fn seek_recorded_moment(simulation: &mut Simulation, at_us: u64) {
     let moment = at_us..=at_us + RECORDING_DELAY_US;
     let is_near = |index: &usize| script[*index].at_us().is_some_and(|us| moment.contains(&us));
     let near: Vec<usize> = (0..script.len()).filter(is_near).collect();
-    let mut stops = near.iter().filter(|index| script[**index].is_pause_point());
+    let mut stops = near.iter().filter(|index| script[**index].is_stop());
     let stop = match near.iter().rfind(|index| !script[**index].command().is_empty()) {
         Some(command) => stops.find(|stop| command <= *stop),
         None => stops.next_back(),

@@ -32,11 +32,11 @@ impl Environment {
             return Some(intent);
         };
         match (host, action) {
-            // A remote turns and blanks the slides with these. B is the key of `PausePoints`.
+            // A remote turns and blanks the slides with these. B is the key of `ScriptedStops`.
             (
                 Host::Slides,
                 Action::Playback(StepForward | StepBack)
-                | Action::Page(PageAction::Blank | PageAction::PausePoints),
+                | Action::Page(PageAction::Blank | PageAction::WaitAtStops),
             ) => None,
             (Host::Slides, Action::Page(PageAction::Escape)) if !view.has_overlay(pane) => None,
             _ => Some(intent),
@@ -59,7 +59,7 @@ mod tests {
             ("#scenario=minority-leader", [None, None]),
         ] {
             let passed_keys = |host| {
-                [PlaybackAction::PreviousPausePoint, PlaybackAction::NextPausePoint].map(|action| {
+                [PlaybackAction::PreviousStop, PlaybackAction::NextStop].map(|action| {
                     let (mut page, mut fx) = (workspace(link), Effects::default());
                     page.environment.host = host;
                     page.perform_playback(action, &mut fx);

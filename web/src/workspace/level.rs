@@ -41,7 +41,7 @@ impl Workspace {
 
     /// Whether a reader follows it from stop to stop. An author who tries a run does not.
     fn has_stops(&self) -> bool {
-        let is_followed = self.session.player.stops_at_pause_points
+        let is_followed = self.session.player.waits_at_stops
             && self.stops().exist()
             && self.pane().run.origin != Origin::Page;
         self.deck.is_some() || self.edited_slide.is_some() || is_followed

@@ -42,11 +42,11 @@ impl Workspace {
             deck.show(Cursor::start_of(deck.index), session, view, fx);
             deck.seek_stop(deck.stops.number(departure.stop), session, fx);
         } else if let Some((runs, departure)) = shared.zip(session.first_change) {
-            let Some(run) = fx.report(Run::open(runs.first, Origin::LinkWithPausePoints)) else {
+            let Some(run) = fx.report(Run::open(runs.first, Origin::LinkWithStops)) else {
                 return;
             };
             session.load(run, fx);
-            OpenDeck::seek(Moment::PausePoint(departure.stop), session, fx);
+            OpenDeck::seek(Moment::ScriptedStop(departure.stop), session, fx);
         } else {
             let go_back = system_api::in_part!(
                 controls,
@@ -62,7 +62,7 @@ impl Workspace {
     /// The run of a link to a slide that has faults of its own, once the reader has changed it.
     fn changed_shared_slide(&self) -> Option<Runs> {
         let Run { saved, origin, .. } = &self.pane().run;
-        let is_changed_slide = *origin == Origin::LinkWithPausePoints
+        let is_changed_slide = *origin == Origin::LinkWithStops
             && saved.suspension.is_some()
             && self.session.first_change.is_some()
             && self.session.runs.other().is_none()

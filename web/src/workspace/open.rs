@@ -74,7 +74,7 @@ impl Workspace {
         self.previous_runs.remember(&self.session.runs.active.run);
         self.view.adapt_to(&run);
         self.session.replace_active(run, fx);
-        self.session.player.stops_at_pause_points |= self.deck.is_some();
+        self.session.player.waits_at_stops |= self.deck.is_some();
         if self.session.is_free() && given::awaits_first_move(&self.pane().run.saved) {
             self.session.pause(fx);
         } else if self.session.is_free() && !self.pane().run.is_manual() {
@@ -199,7 +199,7 @@ impl Workspace {
                 let view = options.main_view.unwrap_or(runs.view);
                 self.open_scenario(Runs { view, ..runs }, fx);
                 if let Some(number) = scenario.stop {
-                    OpenDeck::seek(Moment::PausePoint(number), &mut self.session, fx);
+                    OpenDeck::seek(Moment::ScriptedStop(number), &mut self.session, fx);
                     self.session.runs.active.run.shared_us = Some(self.session.at_us());
                 }
                 self.view.pin_arrangement(options.arrangement);

@@ -10,7 +10,7 @@ mod press;
 #[cfg(test)]
 mod tests;
 
-use playback::NextPausePoint;
+use playback::NextStop;
 use view_model::TaskState;
 
 use super::{EditedSlide, Environment, Talk, Workspace};
@@ -140,7 +140,7 @@ impl Paging<'_> {
         if !is_attempted || player.mode == Mode::Playing {
             return self.play_or_pause();
         }
-        if player.is_playing() || matches!(stops.find_next(), NextPausePoint::At(_)) {
+        if player.is_playing() || matches!(stops.find_next(), NextStop::At(_)) {
             Next::Stop
         } else {
             Next::Check
@@ -211,19 +211,18 @@ impl Paging<'_> {
 
     /// Whether the run is a slide, or has stops that its author has set.
     fn has_story(&self) -> bool {
-        self.deck.is_some() || self.stops.has_pause_points()
+        self.deck.is_some() || self.stops.has_scripted_stops()
     }
 
     /// Whether a fault has interrupted a story. One that came with a link may be the story itself.
     fn has_script_to_return_to(&self) -> bool {
         let stops = self.stops;
         let is_suspended = stops.what_if().is_some_and(|what_if| what_if.is_suspended);
-        let is_interruption =
-            self.session.first_change.is_some() || stops.has_suspended_pause_point();
+        let is_interruption = self.session.first_change.is_some() || stops.has_suspended_stop();
         // Whoever adds stops to their own run is writing a story, not leaving one.
-        let count = stops.frame().script.iter().filter(|action| action.pause_point).count();
+        let count = stops.frame().script.iter().filter(|action| action.scripted_stop).count();
         let has_authors_stop =
-            self.deck.is_some() || stops.run().simulation.added_pause_points().len() < count;
+            self.deck.is_some() || stops.run().simulation.added_stops().len() < count;
         is_suspended && is_interruption && has_authors_stop && self.is_off_script
     }
 }

@@ -68,7 +68,7 @@ mod tests {
     fn renaming_leaves_the_script_running() {
         let fx = &mut Effects::default();
         let mut page = workspace("#scenario=election");
-        page.session.seek(Seek::NextPausePoint, fx);
+        page.session.seek(Seek::NextStop, fx);
         let before = page.pane().data.frame.clone();
         rename(&mut page, &[("c1", "scheduler A")]).unwrap();
         let after = &page.pane().data.frame;

@@ -192,8 +192,8 @@ impl Linker<'_> {
             changes.encode()
         } else if self.is_at_first_caption(first) {
             String::new()
-        } else if self.session.runs.stops().pause_point().is_some() {
-            format!("&stop={}", self.session.runs.stops().pause_points_passed())
+        } else if self.session.runs.stops().scripted_stop().is_some() {
+            format!("&stop={}", self.session.runs.stops().scripted_stops_passed())
         } else {
             changes.encode()
         };
@@ -209,9 +209,9 @@ impl Linker<'_> {
         let unplayed = SavedRun { position: None, ..run.clone() };
         let Ok(mut simulation) = catalog::open(&unplayed) else { return false };
         decks::seek_first_caption(&mut simulation, &unplayed);
-        // A pause point takes no step, so the position alone does not tell it from a caption.
+        // A stop takes no step, so the position alone does not tell it from a caption.
         let moment = |frame: &Frame| {
-            (frame.position.at_us, frame.position.step, decks::pause_points_reached(frame).0)
+            (frame.position.at_us, frame.position.step, decks::scripted_stops_reached(frame).0)
         };
         let opening = simulation.frame(Window::default());
         moment(&opening) == moment(&self.pane.data.frame)

@@ -122,7 +122,7 @@ mod tests {
         page.edit_protocol(fx);
         page.refresh(fx);
         assert_eq!(page.talk().unwrap().line(page.pane()).map(|source| source.line), Some(5));
-        page.perform_playback(PlaybackAction::NextPausePoint, fx);
+        page.perform_playback(PlaybackAction::NextStop, fx);
         assert!(page.session.player.is_playing());
         page.return_to_talk(fx);
         assert_eq!(address(&page), slide);

@@ -60,15 +60,15 @@ impl Workspace {
         let deck = linked.checked()?;
         let target = Target::find(&deck, &linked.place);
         let Target { slide, moment } = target.clone().unwrap_or_default();
-        let pause_point = if let Moment::PausePoint(number) = moment { number } else { 0 };
-        let cursor = Cursor { slide, pause_point };
+        let scripted_stop = if let Moment::ScriptedStop(number) = moment { number } else { 0 };
+        let cursor = Cursor { slide, scripted_stop };
         self.view.is_lecture |= options.lecture;
         self.open_deck(deck, Some(cursor), fx);
         if fx.report(target).is_none() {
             return Ok(());
         }
         if let Some((deck, name)) = self.deck.as_mut().zip(linked.place.value.as_deref()) {
-            let cursor = Cursor { slide: deck.index, pause_point };
+            let cursor = Cursor { slide: deck.index, scripted_stop };
             let shown = deck.show_with_value(name, cursor, &mut self.session, &mut self.view, fx);
             fx.report(shown);
         } else if matches!(moment, Moment::Time { .. }) {
@@ -183,7 +183,7 @@ impl Workspace {
             None => self.edited_slide.is_none() && self.session.runs.scenario.is_some(),
         };
         if is_built_in {
-            let written_us = self.pane().run.simulation.added_pause_points();
+            let written_us = self.pane().run.simulation.added_stops();
             slide.own_runs_mut().for_each(|run| run.mark_generated(written_us));
         }
         slide

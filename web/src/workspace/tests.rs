@@ -6,7 +6,7 @@ use view_model::Selection;
 use super::{Restart, Workspace};
 use crate::test_support::{address, workspace};
 use crate::ui::effect::{Effect, Effects};
-use crate::ui::intent::{NewPausePoint, Tab};
+use crate::ui::intent::{NewStop, Tab};
 use crate::ui::notice::Notice;
 
 #[test]
@@ -61,15 +61,15 @@ fn slides_and_errors_replace_nothing() {
 }
 
 #[test]
-fn suspension_keeps_added_pause_point() {
+fn suspension_keeps_added_stop() {
     let (mut workspace, fx) = (workspace("#deck=raft&slide=3&pause=9"), &mut Effects::default());
-    let pause = NewPausePoint { caption: "Mine".to_owned(), ..NewPausePoint::default() };
+    let pause = NewStop { caption: "Mine".to_owned(), ..NewStop::default() };
     let at_us = workspace.session.at_us();
     workspace.session.seek(Seek::To(at_us + 5_000), fx);
     pause.add_to(&mut workspace.session, fx);
     workspace.session.seek(Seek::To(at_us), fx);
     workspace.session.inject("crash s1", fx);
-    workspace.session.seek(Seek::NextPausePoint, fx);
+    workspace.session.seek(Seek::NextStop, fx);
     assert!(workspace.captions().text().announcement().contains("Mine"));
 }
 

@@ -43,7 +43,7 @@ pub(crate) fn reach(options: &Options, out: &mut dyn Write) -> Result<u8, Failur
     let actions = scenario.iter().flat_map(|scenario| &scenario.script);
     // The first stop shows the empty cluster.
     let history: Vec<&str> = actions
-        .filter(|action| action.pause_point)
+        .filter(|action| action.scripted_stop)
         .skip(1)
         .map(|action| &*action.caption)
         .collect();

@@ -46,7 +46,7 @@ pub(super) struct CommonOptions {
 /// A setting or an action that does not do what it seems to gets a warning. The exit status is 1 if a
 /// run with `expect` names an unknown node.
 ///
-/// For a deck it plays every slide and lists its pause points. The exit status is then 1 if a slide
+/// For a deck it plays every slide and lists its stops. The exit status is then 1 if a slide
 /// does not go as planned.
 ///
 /// One of the output files may be - for standard output. The report then goes to standard error.
@@ -298,7 +298,7 @@ fn play_to(sim: &mut Simulation, end: RunEnd, guard: Option<&MemoryGuard>) -> Op
             StopReason::StepLimit if let Some(limit) = guard.and_then(MemoryGuard::exceeded) => {
                 return Some(limit);
             }
-            StopReason::StepLimit | StopReason::Violation | StopReason::PausePoint => {}
+            StopReason::StepLimit | StopReason::Violation | StopReason::ScriptedStop => {}
         }
     }
 }

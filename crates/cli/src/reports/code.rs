@@ -20,7 +20,7 @@ const QUOTE_MAX: usize = 160;
 pub(crate) fn source_at(simulation: &mut Simulation, position: Seek) -> Option<SourceLine> {
     while matches!(
         simulation.seek(position, STEPS).stop,
-        StopReason::StepLimit | StopReason::Violation | StopReason::PausePoint
+        StopReason::StepLimit | StopReason::Violation | StopReason::ScriptedStop
     ) {}
     simulation.frame(scene::Window::default()).source
 }

@@ -9,8 +9,8 @@ use serde_json::Value;
 
 use super::exercises::LINKED_594F76A2;
 use super::in_process::{linked_runs, moment, open_at_moment};
-use super::pause_points::{CHANGES_594F76A2, PAUSE_POINTS_C90AD958};
 use super::playgrounds::PLAYGROUNDS_4B165C9D;
+use super::scripted_stops::{CHANGES_594F76A2, STOPS_C90AD958};
 use super::talks::TALKS_594F76A2;
 use super::{
     SCENARIOS_6C36164C, SCENARIOS_C6335CA, SHARED_4B165C9D, SHARED_C3476A0C, assert_equal_results,
@@ -92,7 +92,7 @@ fn link_to_a_changed_slide_plays() {
 
 #[test]
 fn link_to_a_changed_scenario_opens_at_its_moment() {
-    let mut links = fixtures(PAUSE_POINTS_C90AD958).filter(|line| line["link"].is_string());
+    let mut links = fixtures(STOPS_C90AD958).filter(|line| line["link"].is_string());
     let fixture = links.find(|line| line["scenario"] == "two-phases").unwrap();
     let run = run_at_moment(link_with(&fixture, "&then=1."));
     assert_eq!(moment(&open_at_moment(&run)), fixture["moment"]);

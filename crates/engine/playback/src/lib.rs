@@ -9,7 +9,7 @@
 //!                 plays │    └─ copies ──► Replay
 //!                       ▼                    │ plays
 //!                    observers ◄─────────────┘
-//!     narration, pause points, what-if, tested causes
+//!     narration, scripted stops, what-if, tested causes
 //! ```
 //!
 //! Its modules are layers. Each uses only those below it, which `xtask`'s tidy tests check.
@@ -41,7 +41,7 @@
 //! | module | what it observes |
 //! | --- | --- |
 //! | `lanes` | what the service does for its users: who leads, who holds a lock, whether requests succeed |
-//! | `pause_points` | the next *pause point*: an action of the scenario's *script* at which playback pauses |
+//! | `scripted_stops` | the next *stop*: an action of the scenario's *script* at which playback pauses |
 //! | `narration` | which steps are new to the audience. [`Pace`] turns that into a speed |
 //! | `request` | which reply answers which of the user's commands |
 //! | `timeline::headlines` | in a free run, the steps that the caption tells while it plays. [`FreePace`] slows down for the deciding ones |
@@ -95,8 +95,8 @@ pub use explain::causes::{
 };
 pub use explain::difference::{Difference, first_difference};
 pub use input::control::{
-    NarratedAdvance, NextNarration, NextPausePoint, Novelty, OpensAt, RecordedScenario, RunEdit,
-    Seek, SeekResult, StopReason, TargetEvent,
+    NarratedAdvance, NextNarration, NextStop, Novelty, OpensAt, RecordedScenario, RunEdit, Seek,
+    SeekResult, StopReason, TargetEvent,
 };
 pub use input::error::{OpenError, Refused};
 pub use input::host::Host;
@@ -104,7 +104,7 @@ pub use input::names::drop_unused_names;
 pub use observe::request::RequestStatus;
 pub use present::free_caption::{FreeCaption, Rest};
 pub use present::free_pace::FreePace;
-pub use present::pace::{AtPausePoints, Pace, PairedRun};
+pub use present::pace::{AtStops, Pace, PairedRun};
 pub use present::recording::{generated_stop, record};
 pub use simulation::{Meaning, Simulation};
 pub use story::faults::{Faults, MemberChange};

@@ -14,7 +14,7 @@ use view_model::{
 
 use crate::input::command::Command;
 use crate::input::control::{
-    NarratedAdvance, NextNarration, NextPausePoint, Novelty, OpensAt, RunEdit, Seek, SeekResult,
+    NarratedAdvance, NextNarration, NextStop, Novelty, OpensAt, RunEdit, Seek, SeekResult,
     StopReason,
 };
 use crate::input::error::{OpenError, Refused};
@@ -22,8 +22,8 @@ use crate::input::single_commands;
 use crate::observe::request::Request;
 use crate::story::faults::Faults;
 use crate::story::narration::{Captions, LookAhead, Narrator, way_to_stop};
-use crate::story::pause_points::Navigator;
 use crate::story::script::ScriptProgress;
+use crate::story::scripted_stops::Navigator;
 use crate::story::what_if;
 use crate::story::what_if::Consequences;
 use crate::timeline::Timeline;
@@ -42,8 +42,8 @@ pub struct Simulation {
     step_records: StepRecords,
     operations: OperationLog,
     tables: Tables,
-    /// The times of the pause points that the user has added.
-    added_pause_points: Vec<u64>,
+    /// The times of the stops that the user has added.
+    added_stops: Vec<u64>,
     meaning: Meaning,
     /// Whether its members can change, and its spare servers are hidden.
     has_spares: bool,
@@ -80,11 +80,7 @@ impl Simulation {
             tables: Tables::default(),
             meaning: Meaning::WhatIf,
             has_spares: false,
-            added_pause_points: saved
-                .suspension
-                .as_ref()
-                .map(|it| it.kept_us.clone())
-                .unwrap_or_default(),
+            added_stops: saved.suspension.as_ref().map(|it| it.kept_us.clone()).unwrap_or_default(),
         };
         simulation.set_meaning(Meaning::WhatIf);
         Ok(simulation)
@@ -157,12 +153,11 @@ impl Simulation {
     }
 
     /// The time of the next stop in microseconds, if that is one of what-if mode. It looks at most
-    /// `steps_max` steps ahead for a pause point that comes first.
+    /// `steps_max` steps ahead for a stop that comes first.
     pub fn next_generated_stop_us(&self, steps_max: u32) -> Option<u64> {
         let (at_us, _) = self.captions().upcoming_stop()?;
-        let scripted = NextPausePoint::in_script(&self.timeline, steps_max);
-        let is_preceded =
-            matches!(scripted, NextPausePoint::At(scripted_us) if scripted_us <= at_us);
+        let scripted = NextStop::in_script(&self.timeline, steps_max);
+        let is_preceded = matches!(scripted, NextStop::At(scripted_us) if scripted_us <= at_us);
         (!is_preceded).then_some(at_us)
     }
 
@@ -232,7 +227,7 @@ impl Simulation {
 /// spends its steps on the plan first.
 impl Simulation {
     /// Plays the run until the given time. Stops earlier after `steps_max` steps, at a violation or
-    /// at a pause point. Cheap to call again: the page calls it many times a frame.
+    /// at a stop. Cheap to call again: the page calls it many times a frame.
     pub fn advance(&mut self, until_us: u64, steps_max: u32) -> SeekResult {
         let stop = self.navigate(steps_max, |it| it.play(Micros(until_us), steps_max));
         SeekResult { at_us: self.timeline.playhead().at.0, stop }
@@ -251,8 +246,8 @@ impl Simulation {
             Seek::PreviousNotable => self.timeline.seek_previous_notable(self.spares()),
             Seek::NextMark => self.timeline.seek_next_mark(budget),
             Seek::PreviousMark => self.timeline.seek_previous_mark(),
-            Seek::NextPausePoint => self.navigate(steps_max, |it| it.seek_next(steps_max)),
-            Seek::PreviousPausePoint => self.navigate(steps_max, Navigator::seek_previous),
+            Seek::NextStop => self.navigate(steps_max, |it| it.seek_next(steps_max)),
+            Seek::PreviousStop => self.navigate(steps_max, Navigator::seek_previous),
             Seek::To(us) => self.timeline.seek_time(Micros(us), budget),
             Seek::AfterStep(step) => self.timeline.seek_step(step, budget),
             Seek::Until(event, us) => self.timeline.seek_event(event, Micros(us), budget),
@@ -270,13 +265,13 @@ impl Simulation {
         ) {}
     }
 
-    /// Looks for the next pause point, at most `steps_max` steps ahead. The playhead does not move.
-    /// The stops of what-if mode count as pause points.
-    pub fn next_pause_point(&self, steps_max: u32) -> NextPausePoint {
+    /// Looks for the next stop, at most `steps_max` steps ahead. The playhead does not move.
+    /// The stops of what-if mode count as scripted stops.
+    pub fn next_scripted_stop(&self, steps_max: u32) -> NextStop {
         if self.consequences.is_planning() {
-            return NextPausePoint::BeyondLimit;
+            return NextStop::BeyondLimit;
         }
-        NextPausePoint::find(&self.timeline, self.consequences.stops(), steps_max)
+        NextStop::find(&self.timeline, self.consequences.stops(), steps_max)
     }
 
     /// Starts narration at the playhead, and resets repeat suppression.
@@ -426,15 +421,15 @@ impl Simulation {
         });
     }
 
-    /// The times of the pause points that the user has added. A fault suspends all other later ones,
+    /// The times of the stops that the user has added. A fault suspends all other later ones,
     /// even if an earlier suspension has kept them.
-    pub fn added_pause_points(&self) -> &[u64] {
-        &self.added_pause_points
+    pub fn added_stops(&self) -> &[u64] {
+        &self.added_stops
     }
 
-    /// See [`Self::added_pause_points`].
-    pub const fn added_pause_points_mut(&mut self) -> &mut Vec<u64> {
-        &mut self.added_pause_points
+    /// See [`Self::added_stops`].
+    pub const fn added_stops_mut(&mut self) -> &mut Vec<u64> {
+        &mut self.added_stops
     }
 
     /// Looks for the consequences of the user's interventions for at most `steps_max` steps, unless
@@ -482,9 +477,9 @@ impl Simulation {
     fn suspension_here(&self) -> Suspension {
         let playhead = self.timeline.playhead();
         let SavedPosition { at_us, nth, .. } = playhead.saved_position();
-        let pause_points =
-            playhead.run.pause_points().len().try_into().expect("a script has few actions");
-        Suspension { at_us, nth, pause_points, kept_us: self.added_pause_points.clone() }
+        let scripted_stops =
+            playhead.run.scripted_stops().len().try_into().expect("a script has few actions");
+        Suspension { at_us, nth, scripted_stops, kept_us: self.added_stops.clone() }
     }
 
     /// Heals all faults one after the other, because one intervention may end several.
@@ -563,7 +558,7 @@ impl Simulation {
             faults: self.faults().list(),
             script: frame::script(run, script.actions()),
             stops,
-            pause_point: script.pause_point_here(),
+            scripted_stop: script.scripted_stop_here(),
             what_if: self.consequences.status(timeline, stops.here),
             skipped: frame::skipped(run, timeline.script()),
             metrics: self.metrics().current(),
@@ -593,10 +588,10 @@ impl Simulation {
     }
 
     /// Looks ahead through the script, and from now on gives the table of rounds only the rows that
-    /// it has at the last pause point. The playhead does not move.
+    /// it has at the last stop. The playhead does not move.
     ///
-    /// Returns the panels at the start and at every pause point, or `None` if the script does not
-    /// bound them: it has no pause point, has a task, or is too long.
+    /// Returns the panels at the start and at every stop, or `None` if the script does not
+    /// bound them: it has no stop, has a task, or is too long.
     pub fn plan_tables(&mut self) -> Option<Vec<Panel>> {
         self.tables.plan(&self.timeline)
     }

@@ -3,8 +3,8 @@
 
 pub(crate) mod faults;
 pub(crate) mod narration;
-pub(crate) mod pause_points;
 pub(crate) mod script;
+pub(crate) mod scripted_stops;
 pub mod spotlight;
 pub(crate) mod stops;
 pub(crate) mod what_if;

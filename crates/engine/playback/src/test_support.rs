@@ -15,8 +15,8 @@ pub(crate) fn action(seconds: u64, command: &str) -> Action {
 }
 
 /// A caption at this many seconds, at which playback pauses.
-pub(crate) fn pause_point(seconds: u64) -> Action {
-    Action { caption: "Look.".to_owned(), pause_point: true, ..action(seconds, "") }
+pub(crate) fn scripted_stop(seconds: u64) -> Action {
+    Action { caption: "Look.".to_owned(), scripted_stop: true, ..action(seconds, "") }
 }
 
 pub(crate) fn saved(script: &[Action]) -> SavedRun {

@@ -65,8 +65,8 @@ pub struct Timeline {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Granularity {
     Steps,
-    /// Also the pause points that make no step.
-    PausePoints,
+    /// Also the stops that make no step.
+    ScriptedStops,
     /// Also the captions at which playback does not pause.
     Captions,
 }
@@ -286,13 +286,13 @@ impl Timeline {
             let Playhead { run, events, .. } = &mut self.playhead;
             let digest = run.world().digest();
             let interventions = run.interventions_done();
-            let pause_points = run.pause_points().len();
+            let scripted_stops = run.scripted_stops().len();
             events.clear();
             let advance = run.advance(&self.script, until, events);
             if interventions < run.interventions_done() {
                 self.digests.compare_before_intervention(interventions, digest.short());
             }
-            let is_pause_point = pause_points < run.pause_points().len();
+            let is_stop = scripted_stops < run.scripted_stops().len();
             let advance = advance?;
             let is_event = match &advance {
                 Advance::Step(step) => {
@@ -301,11 +301,11 @@ impl Timeline {
                 }
                 Advance::Caption(_) => match granularity {
                     Granularity::Steps => false,
-                    Granularity::PausePoints => is_pause_point,
+                    Granularity::ScriptedStops => is_stop,
                     Granularity::Captions => true,
                 },
             };
-            self.history.record_pause_points(&self.playhead.run);
+            self.history.record_stops(&self.playhead.run);
             if is_event {
                 return Some(advance);
             }
@@ -359,11 +359,11 @@ impl Timeline {
         Some(StopReason::Violation)
     }
 
-    /// Runs the actions due at the playhead that make no step, up to this many pause points in all.
-    fn show_captions(&mut self, pause_points_max: usize) {
+    /// Runs the actions due at the playhead that make no step, up to this many stops in all.
+    fn show_captions(&mut self, stops_max: usize) {
         let Playhead { run, at, .. } = &mut self.playhead;
-        while run.pause_points().len() < pause_points_max && run.show_caption(&self.script, *at) {}
-        self.history.record_pause_points(run);
+        while run.scripted_stops().len() < stops_max && run.show_caption(&self.script, *at) {}
+        self.history.record_stops(run);
     }
 }
 

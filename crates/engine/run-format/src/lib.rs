@@ -5,7 +5,7 @@
 //! whose values it treats specially are in [`syntax`].
 //!
 //! A run has a *script*, the actions that its author planned, and *interventions*, the commands
-//! that a user entered while it ran. A *pause point* is an action after which playback stops.
+//! that a user entered while it ran. A *stop* is an action after which playback waits.
 
 pub mod alias;
 pub mod check;
@@ -51,7 +51,7 @@ pub struct SavedRun {
     pub source: String,
     /// The expected verdict on the invariants, if the run states one.
     pub expect: Option<Expect>,
-    /// The `focus` of every pause point that has none, and the `hide` at the start.
+    /// The `focus` of every stop that has none, and the `hide` at the start.
     pub presentation: Presentation,
     /// The settings that differ from the system's defaults, in the system's order.
     pub config: Vec<Setting>,
@@ -95,7 +95,7 @@ impl SavedRun {
         sim::Setup { network: self.network, fsync: self.fsync, seed: self.seed }
     }
 
-    /// Marks every action as generated, except the pause points at these times.
+    /// Marks every action as generated, except the scripted stops at these times.
     pub fn mark_generated(&mut self, written_us: &[u64]) {
         for action in &mut self.script {
             let is_written = action.command().is_empty()
@@ -219,14 +219,14 @@ pub struct Action {
     pub statement: String,
     /// A caption to show from then on; may be empty. At most 200 characters.
     pub caption: String,
-    /// Whether playback pauses after the action, if the reader has enabled pause points.
-    pub pause_point: bool,
+    /// Whether playback pauses after the action, if the reader has enabled stops.
+    pub scripted_stop: bool,
     /// A question about what comes next, at most 200 characters; may be empty. An action with a
     /// question has no command, so that the run pauses before the answer.
     pub question: String,
     /// The answer, the choices and the hint of the question.
     pub solution: Solution,
-    /// The `focus` of this pause point, and the `hide` from this action on.
+    /// The `focus` of this stop, and the `hide` from this action on.
     pub presentation: Presentation,
     /// Who has written it. Only files store this, because only the editor of talks needs it.
     pub authorship: Authorship,
@@ -287,13 +287,13 @@ impl Action {
     /// The start of a question that is a task.
     pub const TASK_PREFIX: &str = "Task: ";
 
-    /// An action that is not a pause point.
+    /// An action that is not a stop.
     pub fn new(trigger: Trigger, statement: &str, caption: &str) -> Self {
         Self {
             trigger,
             statement: statement.to_owned(),
             caption: caption.to_owned(),
-            pause_point: false,
+            scripted_stop: false,
             question: String::new(),
             solution: Solution::default(),
             presentation: Presentation::default(),
@@ -345,12 +345,12 @@ impl Action {
         if self.view().is_some() || self.overlay().is_some() { "" } else { &self.statement }
     }
 
-    /// Whether the action is a pause point, as every question and every answer is.
-    pub fn is_pause_point(&self) -> bool {
-        self.pause_point || !self.question.is_empty() || self.solution.reveals
+    /// Whether the action is a stop, as every question and every answer is.
+    pub fn is_stop(&self) -> bool {
+        self.scripted_stop || !self.question.is_empty() || self.solution.reveals
     }
 
-    /// Whether the action is an exercise: the reader acts, and the next pause point confirms it.
+    /// Whether the action is an exercise: the reader acts, and the next stop confirms it.
     /// The file format marks that with a prefix of the question.
     pub fn is_task(&self) -> bool {
         self.question.starts_with(Self::TASK_PREFIX)
@@ -404,9 +404,9 @@ pub struct Suspension {
     pub at_us: u64,
     /// The number of steps at that time which precede it.
     pub nth: u32,
-    /// The number of pause points that precede it. Several may follow the same step.
-    pub pause_points: u16,
-    /// The times of the pause points that the user has added, which are not left out.
+    /// The number of stops that precede it. Several may follow the same step.
+    pub scripted_stops: u16,
+    /// The times of the stops that the user has added, which are not left out.
     pub kept_us: Vec<u64>,
 }
 

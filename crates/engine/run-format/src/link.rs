@@ -1,8 +1,8 @@
 //! A run as a link: `#s=1.` followed by base64url without padding.
 //!
 //! The bytes are a flag (0 stored, 1 deflated), the length of the body as a varint, the body
-//! (postcard, `body.rs`) and a CRC-32 over flag and body. A run with questions, a source, pause
-//! points or an expectation uses version 2, `#s=2.`: its body ends with these fields, and
+//! (postcard, `body.rs`) and a CRC-32 over flag and body. A run with questions, a source,
+//! stops or an expectation uses version 2, `#s=2.`: its body ends with these fields, and
 //! its flags are 2 and 3, so that the checksum covers the version too. Version 3, with the flags 6
 //! and 7, appends `focus` and `hide` (`presentation.rs`), and then any answers (`solutions.rs`),
 //! suspension (`suspension.rs`) and code (`program.rs`). Version 4, with the flags 14 and 15,

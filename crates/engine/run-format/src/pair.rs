@@ -79,7 +79,7 @@ mod tests {
         "Two systems".clone_into(&mut without_second_run.title);
         without_second_run.script =
             vec![Action::new(Trigger::At(5), "crash leader", "[a caption]")];
-        without_second_run.script[0].pause_point = true;
+        without_second_run.script[0].scripted_stop = true;
         let mut second = SavedRun::new("multipaxos");
         second.questions = vec!["[Which one?]".to_owned()];
         second.config = vec![Setting { key: "servers".to_owned(), value: "5".to_owned() }];

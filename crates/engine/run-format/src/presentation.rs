@@ -13,7 +13,7 @@ pub const NAMES_MAX: usize = 32;
 /// The fields `focus` and `hide` of a run, an action or a slide. `None` stands for an absent field.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Presentation {
-    /// The subjects of a pause point, instead of those that its caption names.
+    /// The subjects of a stop, instead of those that its caption names.
     pub focus: Option<Vec<Focus>>,
     /// The details that the picture leaves out.
     pub hide: Option<Vec<Detail>>,

@@ -44,7 +44,7 @@ impl Solution {
     }
 }
 
-/// The index of the pause point that shows the answer to a question: the one with `reveal`, or else
+/// The index of the stop that shows the answer to a question: the one with `reveal`, or else
 /// the last before the next question, which may be the question itself. `None` for a task, and for
 /// a question without an answer.
 pub fn reveal_point(script: &[Action], question: usize) -> Option<usize> {
@@ -55,13 +55,13 @@ pub fn reveal_point(script: &[Action], question: usize) -> Option<usize> {
     Some(marked.or_else(|| answer_points(script, question).last()).unwrap_or(question))
 }
 
-/// The pause points that can show the answer to a question: those up to the next question.
+/// The stops that can show the answer to a question: those up to the next question.
 pub fn answer_points(script: &[Action], question: usize) -> impl Iterator<Item = usize> {
     let later = (question + 1..script.len()).take_while(|index| script[*index].question.is_empty());
-    later.filter(|index| script[*index].is_pause_point())
+    later.filter(|index| script[*index].is_stop())
 }
 
-/// Marks the pause point that shows each answer, which otherwise depends on the pause points after it.
+/// Marks the stop that shows each answer, which otherwise depends on the stops after it.
 pub fn pin_answers(script: &mut [Action]) {
     for question in 0..script.len() {
         if let Some(answer) = reveal_point(script, question).filter(|answer| *answer != question) {
@@ -107,7 +107,7 @@ hint = "A leader needs a majority."
     }
 
     #[test]
-    fn answer_follows_marked_or_last_pause_point() {
+    fn answer_follows_marked_or_last_stop() {
         let (plain, marked) = ("say = \"Look.\"\npause = true", "reveal = true");
         for (between, expected) in
             [(&[][..], 0), (&[plain, plain, "do = \"heal all\""], 2), (&[marked, plain], 1)]

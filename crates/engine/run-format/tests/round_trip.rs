@@ -67,11 +67,11 @@ fn action() -> impl Strategy<Value = Action> {
     let trigger =
         prop_oneof![time_us().prop_map(Trigger::At), command_text().prop_map(Trigger::When)];
     let rest = (option::of(command_text()), text(200), any::<bool>(), text(200));
-    (trigger, rest).prop_map(|(trigger, (statement, caption, pause_point, question))| {
+    (trigger, rest).prop_map(|(trigger, (statement, caption, scripted_stop, question))| {
         let has_no_text = caption.is_empty() && question.is_empty();
         let question = if statement.is_some() { String::new() } else { question };
         let statement = statement.unwrap_or(if has_no_text { "heal all" } else { "" }.to_owned());
-        Action { pause_point, question, ..Action::new(trigger, &statement, &caption) }
+        Action { scripted_stop, question, ..Action::new(trigger, &statement, &caption) }
     })
 }
 
@@ -145,7 +145,7 @@ prop_compose! {
             digests: recorded_digests.map(|(before, digest)| RecordedDigest { before, digest }).collect(),
             position: position.map(|(at_us, nth, digest)| SavedPosition { at_us, nth, digest }),
             interventions,
-            suspension: suspension.map(|(at_us, nth, pause_points, kept_us)| synod_run_format::Suspension { at_us, nth, pause_points, kept_us }),
+            suspension: suspension.map(|(at_us, nth, scripted_stops, kept_us)| synod_run_format::Suspension { at_us, nth, scripted_stops, kept_us }),
             presentation: synod_run_format::Presentation::default(),
             program,
             names,

@@ -1,5 +1,5 @@
 //! A monitored run. It takes each step from the interventions (commands that a user entered), the
-//! script (the planned actions of a scenario) or the clock, and records violations. A *pause point*
+//! script (the planned actions of a scenario) or the clock, and records violations. A *stop*
 //! is a scripted action after which playback stops.
 //!
 //! Invariant: a run depends only on its script and the initial state of its world. A clone
@@ -47,7 +47,7 @@ pub struct Run<S: SystemUnderTest> {
     next_intervention: usize,
     skipped: Vec<SkippedIntervention>,
     ignored: Vec<Ignored<S>>,
-    pause_points: Vec<usize>,
+    scripted_stops: Vec<usize>,
     /// The number of actions so far that only showed a caption.
     captions: usize,
     /// See [`Self::has_idled`].
@@ -64,7 +64,7 @@ pub struct Run<S: SystemUnderTest> {
 pub enum Advance<S: SystemUnderTest> {
     /// A step.
     Step(Step<S::Node>),
-    /// The script showed a caption at this time, without a step. It may be a pause point.
+    /// The script showed a caption at this time, without a step. It may be a stop.
     Caption(Micros),
 }
 
@@ -183,7 +183,7 @@ impl<S: SystemUnderTest> Run<S> {
             next_intervention: 0,
             skipped: Vec::new(),
             ignored: Vec::new(),
-            pause_points: Vec::new(),
+            scripted_stops: Vec::new(),
             captions: 0,
             idled: false,
             is_suspended: false,
@@ -249,9 +249,9 @@ impl<S: SystemUnderTest> Run<S> {
         self.next_intervention
     }
 
-    /// The indices of the actions that are pause points and happened, in order.
-    pub fn pause_points(&self) -> &[usize] {
-        &self.pause_points
+    /// The indices of the actions that are stops and happened, in order.
+    pub fn scripted_stops(&self) -> &[usize] {
+        &self.scripted_stops
     }
 
     /// Whether a scripted action or an intervention ran after the last step, but caused no step
@@ -461,7 +461,7 @@ impl<S: SystemUnderTest> Run<S> {
     fn record_caption(&mut self, script: &Script<S>, index: usize, at: Micros) {
         self.captions += 1;
         self.record_attempt(script, index, at, ActionState::Done(at));
-        self.pause_points.extend(script.actions[index].is_pause_point.then_some(index));
+        self.scripted_stops.extend(script.actions[index].is_stop.then_some(index));
         self.test_next_trigger(script, &[]);
     }
 
@@ -524,8 +524,8 @@ impl<S: SystemUnderTest> Run<S> {
         };
         self.record_attempt(script, index, at, state);
         if step.is_some() {
-            let pauses = script.actions[index].is_pause_point && !self.is_suspended;
-            self.pause_points.extend(pauses.then_some(index));
+            let pauses = script.actions[index].is_stop && !self.is_suspended;
+            self.scripted_stops.extend(pauses.then_some(index));
         } else {
             self.test_next_trigger(script, &[]);
         }

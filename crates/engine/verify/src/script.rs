@@ -212,7 +212,7 @@ pub(crate) struct ParsedAction<S: SystemUnderTest> {
     pub(crate) trigger: ParsedTrigger<S>,
     /// None if the action only shows a caption or asks a question.
     pub(crate) command: Option<S::ParsedCommand>,
-    pub(crate) is_pause_point: bool,
+    pub(crate) is_stop: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -244,7 +244,7 @@ impl<S: SystemUnderTest> Script<S> {
             Ok(ParsedAction {
                 trigger,
                 command: text.map(|text| S::read_command(world, text)),
-                is_pause_point: action.is_pause_point(),
+                is_stop: action.is_stop(),
             })
         };
         let actions = run.script.iter().enumerate().map(read).collect::<Result<_, _>>()?;

@@ -19,8 +19,8 @@ use view_model::{Topic, Warning, WarningKind};
 use crate::lessons;
 
 pub use self::dry_run::{
-    DryRun, SlideStep, dry_run, pause_points_reached, seek_action, seek_first_caption,
-    seek_pause_point, seek_time,
+    DryRun, SlideStep, dry_run, scripted_stops_reached, seek_action, seek_first_caption,
+    seek_scripted_stop, seek_time,
 };
 pub use self::slide_run::SlideRun;
 pub use self::target::{Moment, Place, Target};
@@ -369,11 +369,11 @@ pub fn seek_cover(simulation: &mut Simulation, cover: &Slide) {
 pub(crate) fn seek_middle_stop(simulation: &mut Simulation, start_us: u64) {
     seek_time(simulation, start_us);
     let start = simulation.frame(Window::default());
-    let (passed, count) = pause_points_reached(&start);
+    let (passed, count) = scripted_stops_reached(&start);
     let middle = (passed + count).div_ceil(2);
-    let mut points = (1..=middle).zip(start.script.iter().filter(|action| action.pause_point));
+    let mut points = (1..=middle).zip(start.script.iter().filter(|action| action.scripted_stop));
     let question = points.find(|(number, action)| passed < *number && !action.question.is_empty());
-    seek_pause_point(simulation, question.map_or(middle, |(number, _)| number));
+    seek_scripted_stop(simulation, question.map_or(middle, |(number, _)| number));
 }
 
 /// The title of a slide.

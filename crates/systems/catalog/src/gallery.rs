@@ -95,7 +95,7 @@ pub fn bug_example(entry: &SystemEntry, bug: &Bug) -> Option<&'static Scenario> 
 /// The card of a slide that has a run. It shows the stop that a cover would.
 pub fn slide_card(slide: &Slide) -> Option<Card> {
     let runs = Runs::of(slide).ok()??;
-    let moment = if runs.first.script.iter().any(Action::is_pause_point) {
+    let moment = if runs.first.script.iter().any(Action::is_stop) {
         Moment::Stop { start_us: slide.start_us }
     } else {
         Moment::At { us: slide.start_us.max(THUMBNAIL_US_MIN) }

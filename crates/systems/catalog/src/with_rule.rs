@@ -169,7 +169,7 @@ fn drop_idle_actions(script: &mut Vec<Action>) {
 
 /// When the example has finished setting up, and begins to tell its story.
 fn first_caption_us(script: &[ScriptAction]) -> u64 {
-    let shown = script.iter().filter(|action| action.pause_point || !action.caption.is_empty());
+    let shown = script.iter().filter(|action| action.scripted_stop || !action.caption.is_empty());
     shown.filter_map(done_us).min().unwrap_or(0)
 }
 
@@ -179,7 +179,7 @@ pub(crate) const fn done_us(action: &ScriptAction) -> Option<u64> {
 }
 
 fn stop(at_us: u64, caption: &str) -> Action {
-    Action { pause_point: true, ..Action::new(Trigger::At(at_us), "", &shortened(caption)) }
+    Action { scripted_stop: true, ..Action::new(Trigger::At(at_us), "", &shortened(caption)) }
 }
 
 fn shortened(text: &str) -> String {

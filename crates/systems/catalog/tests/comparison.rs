@@ -89,7 +89,7 @@ fn comparisons_match_their_scripts() {
         let has_question = card.run.script.iter().any(|it| !it.question.is_empty());
         assert!(has_question, "{title} has no question");
         let last = card.run.script.last().unwrap();
-        assert!(last.is_pause_point() && !last.caption.is_empty(), "{title} concludes");
+        assert!(last.is_stop() && !last.caption.is_empty(), "{title} concludes");
         assert_eq!(last.trigger, Trigger::At(card.run.until_us), "{title} concludes at its end");
         assert!(pair::encode(&card.run, &second).len() <= 2 * link::LINK_MAX, "{title}");
         for saved in [&card.run, &second] {

@@ -203,12 +203,12 @@ fn retired_slides_keep_their_links_and_posters() {
     assert_eq!(restored, texts.map(|text| text.matches("[[slide]]").count()).sum::<usize>());
 }
 
-/// The run of a built-in slide at a pause point.
-fn slide_at(deck: &str, id: &str, pause_point: usize) -> Simulation {
+/// The run of a built-in slide at a stop.
+fn slide_at(deck: &str, id: &str, scripted_stop: usize) -> Simulation {
     let slides = decks::built_in(deck).unwrap().deck_with(Some(id)).slides;
     let slide = slides.iter().find(|it| it.id == id).unwrap();
     let (mut sim, _) = Runs::of(slide).unwrap().unwrap().open().unwrap();
-    decks::seek_pause_point(&mut sim, pause_point);
+    decks::seek_scripted_stop(&mut sim, scripted_stop);
     sim
 }
 

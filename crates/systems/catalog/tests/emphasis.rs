@@ -29,7 +29,7 @@ action = [
 fn at_stop(run: &SavedRun, stop: usize) -> Scene {
     let mut sim = Sim::open(run);
     for _ in 0..stop {
-        sim.seek(Seek::NextPausePoint);
+        sim.seek(Seek::NextStop);
     }
     sim.frame().scene
 }

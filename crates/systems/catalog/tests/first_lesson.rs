@@ -2,7 +2,7 @@
 
 use render::layout;
 use scene::geometry::Point;
-use synod_catalog::decks::{Runs, seek_pause_point};
+use synod_catalog::decks::{Runs, seek_scripted_stop};
 
 use crate::harness::{Sim, course};
 
@@ -11,7 +11,7 @@ fn at_stop(id: &str, stop: usize) -> Sim {
     let deck = course().iter().find(|built_in| built_in.name == "consensus").unwrap().deck();
     let slide = deck.slides.iter().find(|slide| slide.id == id).unwrap();
     let mut sim = Sim::open(&Runs::of(slide).unwrap().unwrap().first);
-    seek_pause_point(&mut sim.0, stop);
+    seek_scripted_stop(&mut sim.0, stop);
     sim
 }
 
@@ -28,7 +28,7 @@ fn checker_is_silent_until_the_user_acts() {
 #[test]
 fn checker_speaks_where_the_author_names_its_invariant() {
     let mut frame = at_stop("split-brain", 4).frame();
-    let (stop, name) = (frame.pause_point.unwrap(), frame.reported.clone().unwrap().invariant);
+    let (stop, name) = (frame.scripted_stop.unwrap(), frame.reported.clone().unwrap().invariant);
     frame.script[stop].question = "Which invariant is violated?".to_owned();
     assert!(frame.told_violation().is_none(), "that would give the answer away");
     frame.script[stop].caption = format!("That violates {}.", name.to_uppercase());

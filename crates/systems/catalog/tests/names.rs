@@ -7,7 +7,7 @@ use render::shapes::outer_radius;
 use render::svg::{self, Theme};
 use scene::{Actor, Group, Scene};
 use sequence_diagram::Diagram;
-use synod_catalog::decks::{Runs, pause_points_reached, seek_pause_point};
+use synod_catalog::decks::{Runs, scripted_stops_reached, seek_scripted_stop};
 use synod_catalog::{SYSTEMS, playground};
 use why::{Inquiry, Question};
 
@@ -180,8 +180,8 @@ fn lessons_show_no_id_of_a_named_node() {
         for run in [first].into_iter().chain(second).filter(|run| !run.names.is_empty()) {
             let mut sim = Sim::open(&run);
             for stop in 1.. {
-                seek_pause_point(&mut sim.0, stop);
-                if pause_points_reached(&sim.frame()).0 < stop {
+                seek_scripted_stop(&mut sim.0, stop);
+                if scripted_stops_reached(&sim.frame()).0 < stop {
                     break;
                 }
                 stops += 1;

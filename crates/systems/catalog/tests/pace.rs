@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use playback::{AtPausePoints, Pace, Simulation, StopReason};
+use playback::{AtStops, Pace, Simulation, StopReason};
 use run_format::{Action, SavedRun, Setting, file};
 use scene::Window;
 use synod_catalog::SYSTEMS;
@@ -30,7 +30,7 @@ impl Viewer {
     fn play_frame(&mut self) -> Option<StopReason> {
         self.now_ms += FRAME_MS;
         let frame = (self.now_ms, FRAME_MS);
-        self.pace.advance(&mut self.sim, None, frame, AtPausePoints::Continue, &mut || true)
+        self.pace.advance(&mut self.sim, None, frame, AtStops::Continue, &mut || true)
     }
 
     /// Watches until this simulated time.

@@ -1,4 +1,4 @@
-//! At every pause point of every scenario and for several canvas sizes, no label is covered, clipped
+//! At every stop of every scenario and for several canvas sizes, no label is covered, clipped
 //! or missing, no link crosses a node, and nodes move only for a partition or its healing. A pill is
 //! the label of a message in flight.
 
@@ -25,11 +25,11 @@ const NODES_MAX: usize = 13;
 /// Boxes that touch do not overlap.
 const TOLERANCE: f64 = 0.1;
 
-fn pause_points(run: &SavedRun) -> Vec<Scene> {
+fn scripted_stops(run: &SavedRun) -> Vec<Scene> {
     let mut sim = Sim::open(run);
     let mut scenes = vec![sim.frame().scene];
-    for _ in run.script.iter().filter(|action| action.is_pause_point()) {
-        sim.seek(Seek::NextPausePoint);
+    for _ in run.script.iter().filter(|action| action.is_stop()) {
+        sim.seek(Seek::NextStop);
         scenes.push(sim.frame().scene);
     }
     scenes
@@ -125,7 +125,7 @@ fn missing_roles(scene: &Scene, layout: &Layout) -> Vec<String> {
 
 #[test]
 #[ignore = "slow: goes through the built-in scenarios"]
-fn pause_points_are_legible() {
+fn stops_are_legible() {
     let mut runs: Vec<(SavedRun, bool)> = Vec::new();
     for cards in SYSTEMS.iter().map(gallery) {
         runs.extend(cards.iter().map(|card| (card.run.clone(), card.section == cards[0].section)));
@@ -135,7 +135,7 @@ fn pause_points_are_legible() {
     runs.extend(sides.chain(lesson_runs()).map(|run| (run, false)));
     let (mut failures, mut pills) = (Vec::new(), 0);
     for (turn, (run, is_lesson)) in runs.into_iter().enumerate() {
-        let scenes = pause_points(&run);
+        let scenes = scripted_stops(&run);
         for (width, height) in [vec![DESKTOP], test_tier::share(OTHER_STAGES, 6, turn)].concat() {
             let mut plan = LayoutPlan::new(&scenes[0], width, height);
             for (index, scene) in scenes.iter().enumerate() {
@@ -160,7 +160,7 @@ fn pause_points_are_legible() {
                     defects.extend(check(scene, &layout));
                     pills += Traffic::from_scene(scene, &layout).pills().len();
                 }
-                let context = format!("{}, pause point {index}, {width}x{height}", run.title);
+                let context = format!("{}, stop {index}, {width}x{height}", run.title);
                 failures.extend(defects.into_iter().map(|defect| format!("{context}: {defect}")));
             }
         }
@@ -181,7 +181,7 @@ fn partition_sides_show_correct_quorum() {
         ("redlock-restart", &[]),
     ];
     for (slug, expected) in cases {
-        let mut sides = pause_points(&scenario(slug)).into_iter().map(|it| it.partition.sides);
+        let mut sides = scripted_stops(&scenario(slug)).into_iter().map(|it| it.partition.sides);
         let sides = sides.find(|sides| !sides.is_empty()).unwrap_or_default();
         let quorums = sides.iter().filter_map(|side| Some(side.quorum.as_ref()?.describe()));
         assert_eq!(quorums.collect::<Vec<_>>(), expected, "{slug}");
@@ -224,7 +224,7 @@ fn message_dropped_from_a_stream_leaves_a_mark_too() {
 
 #[test]
 fn detects_misplaced_node_and_missing_line() {
-    let mut scene = pause_points(&gallery(&SYSTEMS[0])[0].run).remove(0);
+    let mut scene = scripted_stops(&gallery(&SYSTEMS[0])[0].run).remove(0);
     scene.actors[0].state = vec![StateLine::plain("w".repeat(60))];
     let mut layout = LayoutPlan::new(&scene, DESKTOP.0, DESKTOP.1).lay_out(&scene);
     assert_eq!(omissions(&scene, &layout).len(), 1);

@@ -21,7 +21,7 @@ const DEFAULT_MINUTES: u32 = 20;
 
 /// The time to read those captions of a slide at which it does not stop.
 fn reading_ms(runs: &Runs) -> u32 {
-    let passing = runs.first.script.iter().filter(|action| !action.is_pause_point());
+    let passing = runs.first.script.iter().filter(|action| !action.is_stop());
     let characters: usize = passing.map(|action| action.caption.chars().count()).sum();
     u32::try_from(characters * 1_000 / CHARACTERS_PER_S).unwrap()
 }

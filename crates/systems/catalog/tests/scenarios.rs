@@ -58,8 +58,8 @@ fn scenarios_have_teaching_material() {
         let has_texts = [&run.title, &run.about, &run.source].iter().all(|it| !it.is_empty());
         assert!(has_texts, "{slug} needs `title`, `about` and `source`");
         assert!((2..=4).contains(&run.questions.len()), "{slug} needs 2 to 4 `questions`");
-        let pause_points = run.script.iter().filter(|action| action.is_pause_point());
-        assert!(2 <= pause_points.count(), "{slug} needs two pause points");
+        let scripted_stops = run.script.iter().filter(|action| action.is_stop());
+        assert!(2 <= scripted_stops.count(), "{slug} needs two stops");
         assert!(run.script.iter().any(|it| !it.question.is_empty()), "{slug} needs an `ask`");
         let link = link::encode(&run);
         assert!(link.len() <= 4_000, "{slug}: some messengers cut a link of this length");
@@ -67,19 +67,19 @@ fn scenarios_have_teaching_material() {
     }
 }
 
-/// The pause point at which a run has stopped. A violation and its caption are one stop.
-fn pause_point(sim: &mut Simulation, stop: StopReason) -> Option<usize> {
-    let is_pause = matches!(stop, StopReason::PausePoint | StopReason::Violation);
-    is_pause.then(|| sim.frame(Window::default()).pause_point).flatten()
+/// The scripted stop at which a run has stopped. A violation and its caption are one stop.
+fn scripted_stop(sim: &mut Simulation, stop: StopReason) -> Option<usize> {
+    let is_pause = matches!(stop, StopReason::ScriptedStop | StopReason::Violation);
+    is_pause.then(|| sim.frame(Window::default()).scripted_stop).flatten()
 }
 
-/// Reaches the pause points by playing, and by jumping from one to the next.
+/// Reaches the stops by playing, and by jumping from one to the next.
 #[test]
 #[ignore = "slow: goes through the built-in scenarios"]
-fn pause_points_occur_in_order() {
+fn stops_occur_in_order() {
     for (slug, run) in test_tier::share(automatic(), 4, 1) {
         let expected: Vec<usize> =
-            (0..run.script.len()).filter(|index| run.script[*index].is_pause_point()).collect();
+            (0..run.script.len()).filter(|index| run.script[*index].is_stop()).collect();
         let reached = |next: &dyn Fn(&mut Simulation) -> StopReason, limit: usize| {
             let (mut sim, mut reached) = (Sim::open(&run).0, Vec::new());
             while reached.len() < limit {
@@ -87,13 +87,13 @@ fn pause_points_occur_in_order() {
                 if matches!(stop, StopReason::Reached | StopReason::Idle | StopReason::TimedOut) {
                     break;
                 }
-                reached.extend(pause_point(&mut sim, stop));
+                reached.extend(scripted_stop(&mut sim, stop));
             }
             reached
         };
         let played = reached(&|sim| sim.advance(run.until_us, 1_000).stop, usize::MAX);
         assert_eq!(played, expected, "{slug}, playing");
-        let jumped = reached(&|sim| sim.seek(Seek::NextPausePoint, 1_000).stop, expected.len());
+        let jumped = reached(&|sim| sim.seek(Seek::NextStop, 1_000).stop, expected.len());
         assert_eq!(jumped, expected, "{slug}, jumping");
     }
 }
@@ -101,17 +101,17 @@ fn pause_points_occur_in_order() {
 /// An action at time zero comes before the nodes start, when they have no role or state to show.
 #[test]
 #[ignore = "slow: goes through the built-in scenarios"]
-fn nodes_start_before_first_pause_point() {
+fn nodes_start_before_first_stop() {
     let mut checked = 0;
     for (slug, run) in automatic() {
         let mut sim = Sim::open(&run).0;
-        if sim.seek(Seek::NextPausePoint, u32::MAX).stop == StopReason::PausePoint {
+        if sim.seek(Seek::NextStop, u32::MAX).stop == StopReason::ScriptedStop {
             let nodes = sim.frame(Window::default()).scene.actors.len();
             assert!(nodes as u64 <= sim.position().step, "{slug}");
             checked += 1;
         }
     }
-    assert!(0 < checked, "no scenario reaches a pause point");
+    assert!(0 < checked, "no scenario reaches a stop");
 }
 
 #[test]

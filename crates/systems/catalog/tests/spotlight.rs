@@ -1,25 +1,25 @@
-//! The spotlight at the pause points of the built-in decks, and the fields `focus` and `hide`.
+//! The spotlight at the stops of the built-in decks, and the fields `focus` and `hide`.
 
 use playback::Simulation;
 use playback::spotlight::Cue;
 use run_format::{Detail, Presentation, SavedRun, file};
 use scene::{Panel, Scene, Subject, Window};
-use synod_catalog::decks::{self, Runs, pause_points_reached, seek_pause_point, seek_time};
+use synod_catalog::decks::{self, Runs, scripted_stops_reached, seek_scripted_stop, seek_time};
 use system_api::ThumbnailView;
 
 use crate::harness::course;
 
-/// Calls `visit` at each pause point of the course, with its location and the scene of each run.
-fn each_pause_point(mut visit: impl FnMut(&str, &Cue, &[Scene])) {
+/// Calls `visit` at each stop of the course, with its location and the scene of each run.
+fn each_stop(mut visit: impl FnMut(&str, &Cue, &[Scene])) {
     let mut undrawn = Vec::new();
     for built_in in course() {
         for (slide, number) in built_in.deck().slides.iter().zip(1..) {
             let Some(runs) = Runs::of(slide).unwrap() else { continue };
             let (mut first, mut second) = runs.open().unwrap();
-            for pause_point in 1.. {
-                seek_pause_point(&mut first, pause_point);
+            for scripted_stop in 1.. {
+                seek_scripted_stop(&mut first, scripted_stop);
                 let frame = first.frame(Window::default());
-                let is_reached = pause_point <= pause_points_reached(&frame).0;
+                let is_reached = scripted_stop <= scripted_stops_reached(&frame).0;
                 let Some(cue) = first.captions().cue().filter(|_| is_reached) else { break };
                 let mut scenes = vec![frame.scene];
                 if let Some(second) = &mut second {
@@ -30,7 +30,7 @@ fn each_pause_point(mut visit: impl FnMut(&str, &Cue, &[Scene])) {
                         ..scene
                     });
                 }
-                let location = format!("{} {number}/{pause_point}", built_in.name);
+                let location = format!("{} {number}/{scripted_stop}", built_in.name);
                 let subjects = scenes.iter().flat_map(|it| subjects_of_other_view(it, runs.view));
                 undrawn.extend(subjects.map(|subject| format!("{location}: {subject}")));
                 visit(&location, &cue, &scenes);
@@ -67,7 +67,7 @@ fn plain_names(text: &str) -> Vec<&str> {
 #[ignore = "slow: goes through the built-in decks"]
 fn captions_have_spotlight_and_name_only_what_is_drawn() {
     let (mut count, mut without, mut missing) = (0, Vec::new(), Vec::new());
-    each_pause_point(|location, cue, scenes| {
+    each_stop(|location, cue, scenes| {
         count += 1;
         if matches!(cue, Cue::Caption(_)) && scenes.iter().all(|it| it.spotlight.is_empty()) {
             without.push(location.to_owned());
@@ -97,16 +97,16 @@ fn run_with(fields: &str) -> SavedRun {
     file::read(&format!("system = \"raft\"\nuntil = \"1s\"\n{action}")).unwrap()
 }
 
-fn at_pause_point(run: &SavedRun) -> Simulation {
+fn at_scripted_stop(run: &SavedRun) -> Simulation {
     let mut simulation = synod_catalog::open(run).unwrap();
-    seek_pause_point(&mut simulation, 1);
+    seek_scripted_stop(&mut simulation, 1);
     simulation
 }
 
 #[test]
 fn caption_without_names_falls_back_on_event() {
     let subjects = |fields: &str| {
-        at_pause_point(&run_with(fields)).frame(Window::default()).scene.spotlight.subjects
+        at_scripted_stop(&run_with(fields)).frame(Window::default()).scene.spotlight.subjects
     };
     assert_eq!(subjects("do = \"crash s2\"\nsay = \"Oh dear.\""), [Subject::Actor(1)]);
     assert_eq!(subjects("ask = \"What has happened?\""), []);
@@ -140,7 +140,7 @@ fn hide_changes_only_the_picture() {
 #[test]
 fn unknown_focus_is_reported() {
     let first = run_with("say = \"Look.\"\nfocus = [\"s9\"]");
-    let warnings = at_pause_point(&first).setup().warnings();
+    let warnings = at_scripted_stop(&first).setup().warnings();
     assert!(warnings[0].message.starts_with("Action 1: Unknown node “s9” in `focus`"));
     let first = run_with("say = \"Look.\"\nfocus = [\"message COMMIT\"]");
     let runs = Runs { first, second: None, view: ThumbnailView::Cluster };

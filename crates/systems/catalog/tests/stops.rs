@@ -7,7 +7,7 @@ use run_format::deck::{self, Content, Deck, Slide};
 use run_format::solution::reveal_point;
 use run_format::{Detail, SavedRun, file};
 use synod_catalog::decks::stops::{Counter, Stop, Walk, drop_stops, editable, with_dependants};
-use synod_catalog::decks::{Runs, dry_run, seek_cover, seek_pause_point, seek_time};
+use synod_catalog::decks::{Runs, dry_run, seek_cover, seek_scripted_stop, seek_time};
 
 use crate::harness::course;
 
@@ -70,10 +70,10 @@ fn is_large(run: &SavedRun) -> bool {
     run.config.iter().any(|setting| setting.key == "servers" && setting.value == "25")
 }
 
-/// The run with a fault at this pause point, if it accepts the fault and is suspended by it.
-fn with_fault(run: &SavedRun, pause_point: usize, fault: &str) -> Option<SavedRun> {
+/// The run with a fault at this stop, if it accepts the fault and is suspended by it.
+fn with_fault(run: &SavedRun, scripted_stop: usize, fault: &str) -> Option<SavedRun> {
     let mut simulation = synod_catalog::open(run).unwrap();
-    seek_pause_point(&mut simulation, pause_point);
+    seek_scripted_stop(&mut simulation, scripted_stop);
     simulation.what_if(fault).ok()?;
     Some(simulation.save(OpensAt::Start)).filter(|run| run.suspension.is_some())
 }
@@ -103,8 +103,8 @@ fn editable_slide_has_the_same_stops_and_steps() {
     let mut count = 0;
     for (name, slide) in course_slides() {
         let original = runs(&slide);
-        let pause_point = stops(&original).len() / 2 + 1;
-        let crash = |run: &SavedRun| with_fault(run, pause_point, "crash s2");
+        let scripted_stop = stops(&original).len() / 2 + 1;
+        let crash = |run: &SavedRun| with_fault(run, scripted_stop, "crash s2");
         let Some(first) = crash(&original.first) else { continue };
         let second = original.second.as_ref().map(|run| crash(run).unwrap_or_else(|| run.clone()));
         let suspended = slide_of(first, second);
@@ -213,8 +213,8 @@ fn silent_action_survives_the_hide_of_its_slide() {
 #[test]
 #[ignore = "slow: goes through the built-in decks"]
 fn answer_about_another_run_is_removed() {
-    for (pause_point, answers) in [(1, &[""][..]), (3, &["One.", ""])] {
-        let run = with_fault(&file::read(QUIZ).unwrap(), pause_point, "isolate s2").unwrap();
+    for (scripted_stop, answers) in [(1, &[""][..]), (3, &["One.", ""])] {
+        let run = with_fault(&file::read(QUIZ).unwrap(), scripted_stop, "isolate s2").unwrap();
         let script = runs(&editable(&slide_of(run, None)).unwrap()).first.script;
         let questions = script.iter().filter(|it| !it.question.is_empty());
         assert_eq!(questions.map(|it| &it.solution.answer).collect::<Vec<_>>(), answers);

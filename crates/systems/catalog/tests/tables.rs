@@ -7,10 +7,10 @@ use scene::{LogCell, LogPanel, LogRow, Panel, Scene};
 
 use crate::harness::{Sim, scenario, scripted};
 
-/// A scenario at this pause point, counted from 1.
-fn at_pause_point(slug: &str, number: usize) -> Sim {
+/// A scenario at this stop, counted from 1.
+fn at_scripted_stop(slug: &str, number: usize) -> Sim {
     let mut sim = Sim::open(&scenario(slug));
-    (0..number).for_each(|_| sim.seek(Seek::NextPausePoint));
+    (0..number).for_each(|_| sim.seek(Seek::NextStop));
     sim
 }
 
@@ -55,7 +55,7 @@ fn divergence_stays_in_view_however_long_the_logs_grow() {
 
 #[test]
 fn overwritten_entry_is_struck_out_for_a_while() {
-    let mut sim = at_pause_point("log-repair", 6);
+    let mut sim = at_scripted_stop("log-repair", 6);
     let (at_us, expected) = (sim.now(), [vec!["y=2"], vec![], vec![], vec![], vec!["y=2"]]);
     assert_eq!(discarded(&mut sim), expected);
     for outside_us in [at_us + 1_000_000, 760_000] {
@@ -68,13 +68,13 @@ fn overwritten_entry_is_struck_out_for_a_while() {
 
 #[test]
 fn repaired_logs_look_identical() {
-    let struck_out = |number| discarded(&mut at_pause_point("log-repair", number)).concat().len();
+    let struck_out = |number| discarded(&mut at_scripted_stop("log-repair", number)).concat().len();
     assert_eq!([6, 7].map(struck_out), [2, 0]);
 }
 
 #[test]
 fn new_branch_shows_no_later_truncations() {
-    let mut sim = at_pause_point("log-repair", 6);
+    let mut sim = at_scripted_stop("log-repair", 6);
     let at_us = sim.now();
     sim.seek(Seek::To(760_000));
     ["crash s1", "crash s5"].into_iter().for_each(|command| sim.intervene(command));
@@ -94,11 +94,11 @@ fn zab_strikes_out_truncated_proposal() {
 
 #[test]
 fn logs_show_values() {
-    for (slug, pause_point, server, expected) in [
+    for (slug, scripted_stop, server, expected) in [
         ("compare-and-swap-txn", 3, 0, ["c1: stock=0 if mod=2", "c2: stock=0 if mod=2"]),
         ("stale-read", 1, 2, ["/x=old", "/x=new"]),
     ] {
-        let log = logs(at_pause_point(slug, pause_point).frame().scene);
+        let log = logs(at_scripted_stop(slug, scripted_stop).frame().scene);
         assert_eq!(texts(&log.rows[server].cells[2..]), expected);
     }
 }
@@ -119,7 +119,7 @@ fn raft_lease_counts_down_and_ends() {
 
 #[test]
 fn stalled_leader_says_it_is_blocked() {
-    let scene = at_pause_point("stalled-leader", 2).frame().scene;
+    let scene = at_scripted_stop("stalled-leader", 2).frame().scene;
     let is_blocked = |lines: &[scene::StateLine]| lines[0].text == "blocked on fsync";
     let blocked = scene.actors.iter().filter(|actor| is_blocked(&actor.state));
     assert_eq!(blocked.map(|actor| &*actor.name).collect::<Vec<_>>(), ["s1"]);
@@ -127,7 +127,7 @@ fn stalled_leader_says_it_is_blocked() {
 
 #[test]
 fn chart_counts_retried_requests_as_slow() {
-    let Panel::Chart(chart) = at_pause_point("retry-elsewhere", 5).frame().scene.panels.remove(0)
+    let Panel::Chart(chart) = at_scripted_stop("retry-elsewhere", 5).frame().scene.panels.remove(0)
     else {
         panic!("the chart comes first")
     };
@@ -136,7 +136,7 @@ fn chart_counts_retried_requests_as_slow() {
 
 #[test]
 fn reports_violation_that_scenario_expects() {
-    let frame = at_pause_point("forgetful-acceptor", 8).frame();
+    let frame = at_scripted_stop("forgetful-acceptor", 8).frame();
     let names = [frame.violation, frame.reported].map(|it| it.unwrap().invariant);
     assert_eq!(names, ["Safe proposals", "Agreement"]);
 }
@@ -157,8 +157,8 @@ fn last_outage_excludes_earlier_ones() {
 fn phases_fit_half_a_printed_page_unscaled() {
     let mut sim = Sim::open(&scenario("two-stories"));
     for number in 1..=6 {
-        sim.seek(Seek::NextPausePoint);
+        sim.seek(Seek::NextStop);
         let svg = render::svg::paint_figure(&sim.frame().scene, 414.0, &render::svg::Theme::LIGHT);
-        assert!(svg.contains(" scale(1.000)\"><line"), "pause point {number}");
+        assert!(svg.contains(" scale(1.000)\"><line"), "stop {number}");
     }
 }

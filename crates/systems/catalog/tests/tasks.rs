@@ -4,7 +4,7 @@ use playback::Seek;
 use run_format::deck::Content;
 use run_format::{Action, SavedRun, file};
 use synod_catalog::SYSTEMS;
-use synod_catalog::decks::seek_pause_point;
+use synod_catalog::decks::seek_scripted_stop;
 use synod_catalog::decks::tasks::{self, Attempt};
 use view_model::{Task, TaskState};
 
@@ -50,10 +50,7 @@ fn runs_with_task() -> impl Iterator<Item = (String, SavedRun)> {
 fn attempt(run: &SavedRun, commands: Attempt) -> (Sim, Task) {
     let mut sim = Sim::open(run);
     let index = run.script.iter().position(Action::is_task).unwrap();
-    seek_pause_point(
-        &mut sim.0,
-        run.script[..=index].iter().filter(|it| it.is_pause_point()).count(),
-    );
+    seek_scripted_stop(&mut sim.0, run.script[..=index].iter().filter(|it| it.is_stop()).count());
     assert!(sim.0.script().withholds_diagnosis(), "{}", run.title);
     let mut sim = Sim::open(run);
     let task = tasks::attempt(&mut sim.0, commands).expect("the attempt gets a verdict");
@@ -102,7 +99,7 @@ fn question_hides_state_until_run_goes_on() {
     let text = "system = \"raft\"\nhide = [\"timers\"]\n[[action]]\nat = \"1s\"\nask = \"Well?\"\nhide = [\"state s1\"]";
     let mut sim = Sim::open(&file::read(text).unwrap());
     for (target, is_hidden) in
-        [(Seek::To(900_000), true), (Seek::NextPausePoint, true), (Seek::Step, false)]
+        [(Seek::To(900_000), true), (Seek::NextStop, true), (Seek::Step, false)]
     {
         sim.seek(target);
         let actors = sim.frame().scene.actors;

@@ -1,4 +1,4 @@
-//! The tree of keys or znodes, at the pause points of the scenarios and between them: no link
+//! The tree of keys or znodes, at the stops of the scenarios and between them: no link
 //! crosses it, candidates stand in the order of their queue, and the cards agree with each other.
 //! When it changes, whatever stays remains visible.
 
@@ -76,8 +76,8 @@ fn no_link_crosses_the_tree_or_a_label() {
     for run in cards.map(|card| card.run) {
         let mut sim = Sim::open(&run);
         let mut scenes = Vec::new();
-        for _ in run.script.iter().filter(|action| action.is_pause_point()) {
-            sim.seek(Seek::NextPausePoint);
+        for _ in run.script.iter().filter(|action| action.is_stop()) {
+            sim.seek(Seek::NextStop);
             scenes.push(sim.frame().scene);
         }
         let samples = test_tier::pick(5, 200);

@@ -3,7 +3,7 @@
 mod agreement;
 mod obstacles;
 
-use playback::{Causes, NextPausePoint, Seek, Simulation, StopReason, Subject};
+use playback::{Causes, NextStop, Seek, Simulation, StopReason, Subject};
 use run_format::{ClockMode, SavedRun};
 use scene::Group;
 use sequence_diagram::Diagram;
@@ -67,8 +67,8 @@ fn play_to_outcome(simulation: &mut Simulation, fault: &str) -> bool {
     }
     simulation.plan_consequences(u32::MAX);
     while simulation.outcome().is_none() && simulation.consequences().outcome().is_some() {
-        assert!(matches!(simulation.next_pause_point(u32::MAX), NextPausePoint::At(_)), "{fault}");
-        simulation.seek(Seek::NextPausePoint, u32::MAX);
+        assert!(matches!(simulation.next_scripted_stop(u32::MAX), NextStop::At(_)), "{fault}");
+        simulation.seek(Seek::NextStop, u32::MAX);
     }
     simulation.outcome().is_some()
 }
@@ -156,7 +156,7 @@ fn outcome_names_fault_that_made_the_difference() {
             let rng = &mut Rng::new(seed);
             let Some((slug, run)) = rng.pick(&runs.iter().collect::<Vec<_>>()) else { break };
             let mut sim = Sim::open(run);
-            if sim.0.seek(Seek::NextPausePoint, u32::MAX).stop == StopReason::Violation {
+            if sim.0.seek(Seek::NextStop, u32::MAX).stop == StopReason::Violation {
                 continue;
             }
             let nodes = [sim.nodes(Group::Server), sim.nodes(Group::Client)].concat();
@@ -202,7 +202,7 @@ fn outcome_names_fault_that_made_the_difference() {
 fn requests_that_fail_anyway_are_no_outcome() {
     // The partition of the script leaves both requests unanswered: as one stall without the fault.
     let mut sim = Sim::open(&scenario("old-term-entry-broken"));
-    sim.0.seek(Seek::NextPausePoint, u32::MAX);
+    sim.0.seek(Seek::NextStop, u32::MAX);
     assert!(play_to_outcome(&mut sim.0, "isolate s5"));
     assert_eq!(sim.0.outcome().unwrap().effect, Effect::None);
 }

@@ -21,7 +21,7 @@ fn check(entry: &SystemEntry, bug: &Bug) -> Result<(), String> {
     }
 
     let mut sim = Sim::open(&run);
-    while sim.0.seek(Seek::NextPausePoint, u32::MAX).stop == StopReason::Violation {}
+    while sim.0.seek(Seek::NextStop, u32::MAX).stop == StopReason::Violation {}
     let lines = acting_rule(entry, &run, &sim.0).ok_or("the rule acts at no stop")?.rule.lines;
     if !lines.iter().any(|line| line.is_reported && line.changed_by.contains(&bug.name)) {
         return Err("the changed line is not lit".to_owned());
@@ -52,7 +52,7 @@ fn every_example_stops_at_its_rule_and_ends_well() {
 }
 
 fn captions(run: &SavedRun) -> Vec<&str> {
-    let stops = run.script.iter().filter(|action| action.is_pause_point());
+    let stops = run.script.iter().filter(|action| action.is_stop());
     stops.map(|action| action.caption.as_str()).collect()
 }
 
@@ -72,7 +72,7 @@ fn last_stop_names_the_invariant_and_lights_the_line_that_keeps_it() {
     assert!(end.starts_with("This time “Election Safety” holds. At most one leader"), "{end}");
     let mut sim = Sim::open(&run);
     for _ in 0..2 {
-        sim.0.seek(Seek::NextPausePoint, u32::MAX);
+        sim.0.seek(Seek::NextStop, u32::MAX);
     }
     let lines = acting_rule(synod_catalog::find("raft").unwrap(), &run, &sim.0).unwrap().rule.lines;
     let lit: Vec<_> = lines.iter().filter(|line| line.is_reported).collect();

@@ -51,7 +51,7 @@ fn final_digest(run: &SavedRun) -> String {
     let mut sim = open(run);
     while matches!(
         sim.advance(UNTIL_US, u32::MAX).stop,
-        StopReason::Violation | StopReason::PausePoint
+        StopReason::Violation | StopReason::ScriptedStop
     ) {}
     sim.position().digest
 }

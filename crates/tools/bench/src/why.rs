@@ -20,7 +20,7 @@ impl WhyBenchmark {
             match simulation.seek(Seek::Until(TargetEvent::Leader, saved.until_us), u32::MAX).stop {
                 StopReason::Violation => return Some(Self { simulation, inquiry: None }),
                 StopReason::Reached => election = Some(simulation.position().step),
-                StopReason::PausePoint | StopReason::StepLimit => {}
+                StopReason::ScriptedStop | StopReason::StepLimit => {}
                 StopReason::Idle | StopReason::TimedOut => break,
             }
         }

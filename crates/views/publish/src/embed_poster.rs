@@ -67,8 +67,8 @@ pub(crate) fn of_stops(slide: &Slide) -> String {
             @let id = format!("stop-{}", drawn.number);
             div {
                 a id=(id) {}
-                // A generated stop has no number among the pause points.
-                @if drawn.stop.index.is_some() { a id={ "pause-" (drawn.pause_points) } {} }
+                // A generated stop has no number among the scripted stops.
+                @if drawn.stop.index.is_some() { a id={ "pause-" (drawn.scripted_stops) } {} }
                 (moment(&id, stop_text(&drawn.stop.action), &drawn.pictures))
             }
         }

@@ -80,7 +80,7 @@ pub fn of_scenario(scenario: &Scenario) -> Value {
 /// The steps of a scenario.
 pub fn steps_of_scenario(scenario: &Scenario) -> Steps {
     let run = file::read(scenario.toml).expect("every built-in scenario is a valid file");
-    let first = run.script.iter().find(|it| it.is_pause_point() || !it.caption.is_empty());
+    let first = run.script.iter().find(|it| it.is_stop() || !it.caption.is_empty());
     let named = NamedScenario { name: scenario.slug.to_owned(), ..NamedScenario::default() };
     let link = format!("scenario={}", scenario.slug);
     let mut steps = Steps::of_scenario(&Content::Scenario(named).into(), &link, first);

@@ -7,7 +7,7 @@ use std::ops::Range;
 
 use catalog::decks::slider::Outcome;
 use catalog::decks::stops::{Counter, Stop, Walk};
-use catalog::decks::{Runs, pause_points_reached, seek_cover, seek_time, tasks, topic};
+use catalog::decks::{Runs, scripted_stops_reached, seek_cover, seek_time, tasks, topic};
 use playback::Simulation;
 use render::layout;
 use render::svg::{Theme, paint, paint_figure, paint_screen, paint_table_alone, with_notice};
@@ -80,8 +80,8 @@ pub struct DrawnStop<T> {
     pub number: usize,
     /// The number of the last stop on that counter.
     pub count: usize,
-    /// How many pause points the run has reached there.
-    pub pause_points: usize,
+    /// How many stops the run has reached there.
+    pub scripted_stops: usize,
     /// What it says.
     pub stop: Stop,
     /// Its pictures.
@@ -175,8 +175,14 @@ impl SlidePlayer {
         while let Some(stop) = next {
             let frame = self.walk.frame();
             let (number, count) = counter.read(&frame);
-            let (pause_points, _) = pause_points_reached(&frame);
-            stops.push(DrawnStop { number, count, pause_points, stop, pictures: draw(&mut self) });
+            let (scripted_stops, _) = scripted_stops_reached(&frame);
+            stops.push(DrawnStop {
+                number,
+                count,
+                scripted_stops,
+                stop,
+                pictures: draw(&mut self),
+            });
             next = self.walk.next_stop();
         }
         for DrawnStop { stop, .. } in &mut stops {

@@ -74,7 +74,7 @@
 //! - Any size gives finite positions, even 0 or NaN. (`degenerate_inputs_give_finite_positions`)
 //!
 //! After changing a score, also run `crates/systems/catalog/tests/picture.rs`, which looks for
-//! overlaps, crossings and missing text at every pause point of the built-in scenarios, and
+//! overlaps, crossings and missing text at every stop of the built-in scenarios, and
 //! `free_play.rs` beside it, which does so after random actions in the playgrounds.
 //!
 //! # Example

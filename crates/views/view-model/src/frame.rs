@@ -53,9 +53,9 @@ pub struct Frame {
     /// Where the playhead is among the stops of the run.
     #[serde(skip)]
     pub stops: StopProgress,
-    /// The index in the script of the pause point at the playhead, if any.
+    /// The index in the script of the stop at the playhead, if any.
     #[serde(rename = "beat")]
-    pub pause_point: Option<usize>,
+    pub scripted_stop: Option<usize>,
     /// The narration of the user's interventions, once they have suspended the script or attempt a
     /// task.
     pub what_if: Option<WhatIf>,
@@ -91,7 +91,7 @@ pub struct Frame {
 impl Frame {
     /// Whether the run is untouched, and at a scripted stop or on its way to one.
     pub fn is_told(&self) -> bool {
-        !self.can_undo && (self.pause_point.is_some() || self.stops.has_next())
+        !self.can_undo && (self.scripted_stop.is_some() || self.stops.has_next())
     }
 
     /// The violation to report, unless the author tells the run and does not name its invariant here.
@@ -102,7 +102,7 @@ impl Frame {
 
     /// A script has no field for what a stop is about, so its author says that by using the name.
     fn stop_names(&self, invariant: &str) -> bool {
-        let Some(index) = self.pause_point else { return false };
+        let Some(index) = self.scripted_stop else { return false };
         let ScriptAction { caption, question, .. } = &self.script[index];
         format!("{caption} {question}").to_lowercase().contains(&invariant.to_lowercase())
     }
@@ -122,7 +122,7 @@ pub struct StopProgress {
 /// Why a run waits at a position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StopKind {
-    /// The action of the script with this index is a pause point.
+    /// The action of the script with this index is a stop.
     Scripted(usize),
     /// It tells a fault, a consequence or the outcome.
     Generated,
@@ -148,7 +148,7 @@ impl StopProgress {
 }
 
 /// The progress through the *stops* of what-if mode: the user's interventions, their consequences,
-/// and the outcome. Playback pauses at them as it does at pause points.
+/// and the outcome. Playback pauses at them as it does at stops.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct WhatIf {
     /// Whether the script is suspended. During a task it is not.
@@ -262,7 +262,7 @@ pub struct ScriptAction {
     pub caption: String,
     /// Whether the run pauses here. It does at every question.
     #[serde(rename = "beat")]
-    pub pause_point: bool,
+    pub scripted_stop: bool,
     /// The question that the run asks at this point. Empty if there is none.
     #[serde(rename = "ask")]
     pub question: String,

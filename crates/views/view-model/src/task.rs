@@ -1,11 +1,11 @@
-//! A task of the script: a pause point at which the reader has to act.
+//! A task of the script: a stop at which the reader has to act.
 
 /// The task that the run has reached last.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Task {
     /// The index in the script of the action that sets it.
     pub action: usize,
-    /// The index of the next pause point, which only a solution reaches.
+    /// The index of the next stop, which only a solution reaches.
     pub goal: usize,
     /// The time by which it has to be solved, in microseconds.
     pub deadline_us: u64,

@@ -30,10 +30,10 @@ impl ScrollSync {
         }
     }
 
-    /// Scrolls the script to the current pause point, once for each.
+    /// Scrolls the script to the current stop, once for each.
     pub(super) fn follow_script(&mut self, workspace: &Workspace) {
-        let pause_point = workspace.pane().data.panel_frame.pause_point;
-        let line = pause_point.filter(|_| workspace.view.shows(Tab::Script));
+        let scripted_stop = workspace.pane().data.panel_frame.scripted_stop;
+        let line = scripted_stop.filter(|_| workspace.view.shows(Tab::Script));
         if std::mem::replace(&mut self.script_line, line) != line {
             document::scroll_into_view(PANEL_ID, NOW_ID);
         }

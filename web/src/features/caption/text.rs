@@ -64,7 +64,7 @@ impl CaptionText {
         if let Some(verdict) = verdict {
             return Self::Verdict(verdict);
         }
-        // The steps of time 0 follow a pause point there, whose caption still holds.
+        // The steps of time 0 follow a stop there, whose caption still holds.
         let has_caption =
             frame.stops.here.is_some() || frame.position.at_us == 0 && 0 < frame.stops.reached;
         if let Some(deck) = deck
@@ -117,7 +117,7 @@ impl CaptionText {
     }
 
     /// The consequence at the playhead, or else the latest event. `None` outside what-if mode, and
-    /// where the user's own pause point or the events of two runs are shown instead.
+    /// where the user's own stop or the events of two runs are shown instead.
     fn of_what_if(runs: &OpenRuns) -> Option<Self> {
         let is_at_stop = |pane: &&Pane| pane.data.frame.what_if.is_some_and(|it| it.is_at_stop);
         let stopped: Vec<&Pane> = runs.in_order().into_iter().filter(is_at_stop).collect();

@@ -50,7 +50,7 @@ impl OpenDeck {
         let is_at_start = reached == 0
             && at_us == start_us
             && frame.position.step == pane.run.simulation.timeline().steps_until(start_us);
-        // A link cannot name the pause points that a slide skips.
+        // A link cannot name the stops that a slide skips.
         (is_at_start || frame.stops.here.is_some() && 0 < reached).then_some(reached)
     }
 

@@ -3,7 +3,7 @@
 pub(crate) mod view;
 
 use catalog::decks::slider::{Outcome, SliderRuns};
-use catalog::decks::{Runs, pause_points_reached, topic};
+use catalog::decks::{Runs, scripted_stops_reached, topic};
 use run_format::deck::Slide;
 use view_model::{Frame, Topic};
 
@@ -45,7 +45,7 @@ impl SliderState {
 
     /// The outcome, unless it may answer a question that the script is still dealing with.
     pub(crate) fn shown_outcome(&self, frame: &Frame) -> Option<&Outcome> {
-        let (reached, count) = pause_points_reached(frame);
+        let (reached, count) = scripted_stops_reached(frame);
         let has_question = frame.script.iter().any(|action| !action.question.is_empty());
         self.outcomes.get(self.index).filter(|_| !has_question || reached == count)
     }

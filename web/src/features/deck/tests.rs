@@ -42,9 +42,9 @@ fn press(workspace: &mut Workspace, action: Action) -> String {
 #[test]
 fn paging_crosses_slide_boundaries() {
     let workspace = &mut open("");
-    assert_eq!(press(workspace, PlaybackAction::PreviousPausePoint.into()), "slide=locks&pause=0");
-    assert_eq!(press(workspace, PlaybackAction::NextPausePoint.into()), "slide=holder&pause=0");
-    assert_eq!(press(workspace, PlaybackAction::PreviousPausePoint.into()), "slide=locks&pause=0");
+    assert_eq!(press(workspace, PlaybackAction::PreviousStop.into()), "slide=locks&pause=0");
+    assert_eq!(press(workspace, PlaybackAction::NextStop.into()), "slide=holder&pause=0");
+    assert_eq!(press(workspace, PlaybackAction::PreviousStop.into()), "slide=locks&pause=0");
 }
 
 #[test]

@@ -9,7 +9,7 @@ use crate::ui::author_text::isolated;
 use crate::ui::intent::{Intent, PlaybackIntent};
 use crate::ui::widgets::seconds;
 
-/// The id of the line of the current pause point.
+/// The id of the line of the current stop.
 pub(crate) const NOW_ID: &str = "planned-now";
 
 pub(crate) fn script(frame: &Frame, run: &SavedRun, intent: &Callback<Intent>) -> Html {
@@ -66,14 +66,15 @@ fn hidden_count(frame: &Frame) -> usize {
     };
     let is_open = |at: &usize| {
         !actions[*at].question.is_empty()
-            && (is_pending(&actions[*at]) || frame.pause_point == Some(*at))
+            && (is_pending(&actions[*at]) || frame.scripted_stop == Some(*at))
     };
     let open = (0..actions.len()).find(is_open);
     open.map_or(0, |at| actions[at + 1..].iter().rev().take_while(|it| is_pending(it)).count())
 }
 
 fn item(index: usize, frame: &Frame, intent: &Callback<Intent>) -> Html {
-    let (action, id) = (&frame.script[index], (frame.pause_point == Some(index)).then_some(NOW_ID));
+    let (action, id) =
+        (&frame.script[index], (frame.scripted_stop == Some(index)).then_some(NOW_ID));
     let (icon, class, state) = match &action.state {
         ActionStatus::Pending => ("○", "is-ahead", "upcoming".to_owned()),
         ActionStatus::Waiting(reason) => ("…", "is-waiting", reason.clone()),

@@ -59,7 +59,7 @@ mod tests {
     #[test]
     fn console_warns_of_changed_value() {
         let mut session = workspace("#scenario=election").session;
-        session.seek(Seek::NextPausePoint, &mut Effects::default());
+        session.seek(Seek::NextStop, &mut Effects::default());
         for (command, is_warned) in [("c1 set /a 'two 7'", false), ("c1 set /a two 7", true)] {
             let fx = &mut Effects::default();
             FaultIntent::SendCommand(command.to_owned()).apply(&mut session, fx);

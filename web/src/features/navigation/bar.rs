@@ -57,7 +57,7 @@ pub(crate) fn Bar(props: &BarProps) -> Html {
         },
     };
     let main = navigation.main;
-    let (back, play) = (PlaybackAction::PreviousPausePoint, PlaybackAction::PlayPause);
+    let (back, play) = (PlaybackAction::PreviousStop, PlaybackAction::PlayPause);
     let can_pause = navigation.is_playing && main.is_some_and(|(action, _)| action != play.into());
     // A run without stops is only played and paused.
     let main = main.unwrap_or((play.into(), if navigation.is_playing { "Pause" } else { "Play" }));

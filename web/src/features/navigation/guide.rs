@@ -121,7 +121,7 @@ pub(crate) fn stop_buttons(navigation: &Navigation, intent: &Callback<Intent>) -
     };
     html! {
         <div class="pause-points" role="group" aria-label={name}>
-            { previous_button(action_info(PlaybackAction::PreviousPausePoint).label, intent) }
+            { previous_button(action_info(PlaybackAction::PreviousStop).label, intent) }
             <span class="pause-number"><span class="unseen">{ "Stop " }</span>{ number }</span>
             if let Some(main) = navigation.main {
                 { navigation.main_button(main, intent) }
@@ -131,7 +131,7 @@ pub(crate) fn stop_buttons(navigation: &Navigation, intent: &Callback<Intent>) -
 }
 
 fn previous_button(label: &'static str, intent: &Callback<Intent>) -> Html {
-    icon_button(PlaybackAction::PreviousPausePoint, label, "quiet sign", html! { "‹" }, intent)
+    icon_button(PlaybackAction::PreviousStop, label, "quiet sign", html! { "‹" }, intent)
 }
 
 fn key(action: Action) -> Html {

@@ -25,11 +25,11 @@ impl Quiz<'_> {
 
     pub(super) fn playhead(&self) -> Playhead {
         let frame = self.stops.frame();
-        (frame.position.step, frame.position.at_us, frame.pause_point)
+        (frame.position.step, frame.position.at_us, frame.scripted_stop)
     }
 
     pub(super) fn paused_action(&self) -> Option<usize> {
-        self.stops.pause_point().filter(|_| self.is_paused)
+        self.stops.scripted_stop().filter(|_| self.is_paused)
     }
 
     pub(super) fn paused_task(&self, state: TaskState) -> Option<Task> {
@@ -47,7 +47,7 @@ impl Quiz<'_> {
         last_question(script, here).filter(|it| reveal_point(script, *it) == Some(here))
     }
 
-    /// Like [`Self::answer_at_playhead`], if it is on screen. A pause point without a text shows it at once.
+    /// Like [`Self::answer_at_playhead`], if it is on screen. A stop without a text shows it at once.
     fn shown_answer(&self) -> Option<usize> {
         let action = self.paused_action().map(|here| &self.script()[here]);
         let is_silent = action.is_some_and(|it| it.caption.is_empty() && it.question.is_empty());

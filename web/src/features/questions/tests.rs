@@ -42,11 +42,11 @@ say = "Another server leads."
 pause = true
 "#;
 
-/// [`RUN`] at this pause point, counted from 1.
-fn at_pause_point(number: usize) -> (Workspace, Effects) {
+/// [`RUN`] at this stop, counted from 1.
+fn at_scripted_stop(number: usize) -> (Workspace, Effects) {
     let mut workspace = workspace(&format!("#{}", link::encode(&file::read(RUN).unwrap())));
     let mut fx = Effects::default();
-    (0..number).for_each(|_| workspace.session.seek(Seek::NextPausePoint, &mut fx));
+    (0..number).for_each(|_| workspace.session.seek(Seek::NextStop, &mut fx));
     (workspace, fx)
 }
 
@@ -62,16 +62,16 @@ fn choice_is_judged_after_outcome() {
         (Some(1), VerdictKind::Incorrect),
         (None, VerdictKind::Answer),
     ] {
-        let (mut workspace, mut fx) = at_pause_point(1);
+        let (mut workspace, mut fx) = at_scripted_stop(1);
         assert!(workspace.quiz().choices().unwrap().is_open());
         assert_eq!(workspace.paging().next(), Next::Stop);
         if let Some(choice) = pick {
             workspace.answers.pick(choice, &mut workspace.session, None, &mut fx);
         }
         assert_eq!(workspace.session.player.is_playing(), pick.is_some());
-        workspace.session.seek(Seek::NextPausePoint, &mut fx);
+        workspace.session.seek(Seek::NextStop, &mut fx);
         assert_eq!((verdict_kind(&mut workspace), workspace.quiz().choices()), (None, None));
-        workspace.perform_playback(PlaybackAction::NextPausePoint, &mut fx);
+        workspace.perform_playback(PlaybackAction::NextStop, &mut fx);
         assert_eq!(verdict_kind(&mut workspace), Some(expected));
         assert_eq!(workspace.quiz().choices().unwrap().correct, Some(0));
     }
@@ -79,12 +79,12 @@ fn choice_is_judged_after_outcome() {
 
 #[test]
 fn answer_ends_when_playhead_moves() {
-    let (mut workspace, mut fx) = at_pause_point(2);
+    let (mut workspace, mut fx) = at_scripted_stop(2);
     workspace.perform_question_action(QuestionAction::ShowAnswer, &mut fx);
-    workspace.perform_playback(PlaybackAction::PreviousPausePoint, &mut fx);
+    workspace.perform_playback(PlaybackAction::PreviousStop, &mut fx);
     assert_eq!(verdict_kind(&mut workspace), None);
     workspace.perform_question_action(QuestionAction::ShowAnswer, &mut fx);
-    for target in [Seek::NextPausePoint, Seek::PreviousPausePoint] {
+    for target in [Seek::NextStop, Seek::PreviousStop] {
         workspace.session.seek(target, &mut fx);
         assert_eq!(verdict_kind(&mut workspace), None);
     }
@@ -92,9 +92,9 @@ fn answer_ends_when_playhead_moves() {
 
 #[test]
 fn question_asked_again_forgets_pick() {
-    let (mut workspace, mut fx) = at_pause_point(1);
+    let (mut workspace, mut fx) = at_scripted_stop(1);
     workspace.answers.pick(0, &mut workspace.session, None, &mut fx);
-    for target in [Seek::NextPausePoint, Seek::PreviousPausePoint, Seek::NextPausePoint] {
+    for target in [Seek::NextStop, Seek::PreviousStop, Seek::NextStop] {
         workspace.session.seek(target, &mut fx);
         workspace.refresh(&mut fx);
     }
@@ -104,10 +104,10 @@ fn question_asked_again_forgets_pick() {
 
 #[test]
 fn reopened_run_forgets_pick() {
-    let (mut workspace, mut fx) = at_pause_point(1);
+    let (mut workspace, mut fx) = at_scripted_stop(1);
     workspace.answers.pick(0, &mut workspace.session, None, &mut fx);
     workspace.open(file::read(RUN).unwrap(), Origin::Page, &mut fx).unwrap();
-    (0..2).for_each(|_| workspace.session.seek(Seek::NextPausePoint, &mut fx));
+    (0..2).for_each(|_| workspace.session.seek(Seek::NextStop, &mut fx));
     workspace.refresh(&mut fx);
     workspace.perform_question_action(QuestionAction::ShowAnswer, &mut fx);
     assert_eq!(verdict_kind(&mut workspace), Some(VerdictKind::Answer));
@@ -120,7 +120,7 @@ fn retry_keeps_earlier_interventions() {
     run.interventions.push(Intervention { at_us: 1_500_000, nth: 0, command });
     let (mut workspace, mut fx) =
         (workspace(&format!("#{}", link::encode(&run))), Effects::default());
-    (0..3).for_each(|_| workspace.session.seek(Seek::NextPausePoint, &mut fx));
+    (0..3).for_each(|_| workspace.session.seek(Seek::NextStop, &mut fx));
     let start = workspace.pane().position().digest;
     assert_eq!(workspace.paging().next(), Next::Play);
     workspace.session.inject("slow leader", &mut fx);
@@ -129,12 +129,12 @@ fn retry_keeps_earlier_interventions() {
         (workspace.pane().position().digest, workspace.paging().next()),
         (start, Next::Play)
     );
-    assert_eq!(workspace.pane().data.frame.pause_point, Some(2));
+    assert_eq!(workspace.pane().data.frame.scripted_stop, Some(2));
 }
 
 #[test]
 fn failed_task_can_be_retried() {
-    let (mut workspace, mut fx) = at_pause_point(3);
+    let (mut workspace, mut fx) = at_scripted_stop(3);
     let start = workspace.pane().position().digest;
     workspace.session.inject("crash follower", &mut fx);
     workspace.perform_question_action(QuestionAction::CheckTask, &mut fx);
@@ -152,14 +152,14 @@ fn attempt_is_narrated_until_verdict() {
     for (command, expected) in
         [("crash follower", VerdictKind::NotSolved), ("crash leader", VerdictKind::Solved)]
     {
-        let (mut workspace, mut fx) = at_pause_point(3);
+        let (mut workspace, mut fx) = at_scripted_stop(3);
         workspace.session.inject(command, &mut fx);
         let mut stops = 0;
         while verdict_kind(&mut workspace).is_none() {
             assert!(matches!(workspace.captions().text(), CaptionText::Attempt(..)), "{command}");
-            workspace.perform_playback(PlaybackAction::NextPausePoint, &mut fx);
+            workspace.perform_playback(PlaybackAction::NextStop, &mut fx);
             if workspace.session.player.is_playing() {
-                workspace.session.seek(Seek::NextPausePoint, &mut fx);
+                workspace.session.seek(Seek::NextStop, &mut fx);
             }
             stops += 1;
             assert!(stops < 10, "{command}");
@@ -181,7 +181,7 @@ fn author_note_omits_built_in_outcome() {
 
 #[test]
 fn playback_stops_at_deadline() {
-    let (mut workspace, mut fx) = at_pause_point(3);
+    let (mut workspace, mut fx) = at_scripted_stop(3);
     workspace.session.player.set_speed(9, workspace.session.at_us());
     workspace.session.play();
     for _ in 0..20 {
@@ -201,6 +201,6 @@ fn second_press_does_not_interrupt_check() {
     workspace.session.player.clock = || NOW_MS.replace(NOW_MS.get() + 1_000.0);
     workspace.perform_question_action(QuestionAction::CheckTask, fx);
     assert!(workspace.session.player.pending_seek.is_some());
-    workspace.perform_playback(PlaybackAction::NextPausePoint, fx);
+    workspace.perform_playback(PlaybackAction::NextStop, fx);
     assert!(workspace.session.player.pending_seek.is_some());
 }

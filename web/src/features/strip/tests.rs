@@ -36,7 +36,7 @@ fn play_to_outcome(page: &mut Workspace, fault: &str) {
     for _ in 0..10 {
         if page.pane().run.simulation.outcome().is_none() {
             assert_eq!(layout(page), None, "the strip must not tell the outcome early");
-            page.session.seek(Seek::NextPausePoint, fx);
+            page.session.seek(Seek::NextStop, fx);
         }
     }
 }
@@ -104,8 +104,8 @@ fn question_hides_what_follows_it() {
     let count = |page: &mut Workspace| layout(page).unwrap().rows[0].bars.len();
     assert_eq!(count(&mut page), 3);
     let mut at_questions = Vec::new();
-    for _ in 0..page.stops().pause_points_passed() {
-        page.session.seek(Seek::PreviousPausePoint, &mut Effects::default());
+    for _ in 0..page.stops().scripted_stops_passed() {
+        page.session.seek(Seek::PreviousStop, &mut Effects::default());
         if page.quiz().is_asking() {
             at_questions.push(count(&mut page));
         }
@@ -118,7 +118,7 @@ fn answer_stays_hidden_before_its_question() {
     let mut page = workspace("#deck=zookeeper&slide=election&pause=99");
     let fx = &mut Effects::default();
     while !page.quiz().is_asking() {
-        page.session.seek(Seek::PreviousPausePoint, fx);
+        page.session.seek(Seek::PreviousStop, fx);
     }
     let question_us = page.session.at_us();
     let at_question = layout(&mut page).unwrap();
@@ -164,7 +164,7 @@ fn comparison_tells_the_outcomes_of_both_runs() {
     page.session.finish_planning(fx);
     let mut captions = Vec::new();
     for _ in 0..10 {
-        page.session.seek(Seek::NextPausePoint, fx);
+        page.session.seek(Seek::NextStop, fx);
         page.refresh(fx);
         captions.push(page.captions().text().announcement());
     }

@@ -23,7 +23,7 @@ pub(super) fn more(footer: &FooterProps) -> Html {
         Action::Dialog(DialogAction::PlayUntil),
         Action::Run(RunAction::ManualScheduling),
     ];
-    let pauses = intent.reform(|_| Intent::of(PageAction::PausePoints));
+    let pauses = intent.reform(|_| Intent::of(PageAction::WaitAtStops));
     html! {
         <>
             <div class="menu-group">
@@ -38,10 +38,10 @@ pub(super) fn more(footer: &FooterProps) -> Html {
                     { speeds(footer.playback.speed, &footer.intent) }
                 </div>
                 { for seeks.map(|action| item(action, intent)) }
-                if frame.script.iter().any(|action| action.pause_point) {
+                if frame.script.iter().any(|action| action.scripted_stop) {
                     { checkbox_item(
                         "pause-points",
-                        action_info(PageAction::PausePoints).label,
+                        action_info(PageAction::WaitAtStops).label,
                         playback.pauses,
                         &pauses,
                     ) }

@@ -1,9 +1,9 @@
-//! The scale of the timeline: linear, but stretched where pause points would crowd together.
+//! The scale of the timeline: linear, but stretched where stops would crowd together.
 
 use crate::base::{round_to_u64, to_f64};
 use crate::session::player::timeline_end_us;
 
-/// The minimum distance between two pause points, as a fraction of the line before stretching.
+/// The minimum distance between two stops, as a fraction of the line before stretching.
 const GAP_MIN: f64 = 0.08;
 
 /// A stretch of the line has a break if time passes this many times faster than on the slowest.
@@ -18,11 +18,11 @@ pub(crate) struct Scale {
 
 impl Scale {
     /// The scale of a run that was played up to `tip_us`.
-    pub(crate) fn new(tip_us: u64, pause_points_us: &[u64]) -> Self {
+    pub(crate) fn new(tip_us: u64, stop_times_us: &[u64]) -> Self {
         let end_us = timeline_end_us(tip_us);
         let mut knots = vec![[0.0, 0.0]];
         let (mut last_us, mut length) = (0, 0.0);
-        for at_us in pause_points_us.iter().copied().chain([end_us]) {
+        for at_us in stop_times_us.iter().copied().chain([end_us]) {
             if last_us < at_us {
                 length += (to_f64(at_us - last_us) / to_f64(end_us)).max(GAP_MIN);
                 knots.push([to_f64(at_us), length]);
@@ -67,20 +67,20 @@ mod tests {
     use super::Scale;
 
     #[test]
-    fn linear_without_pause_points() {
+    fn linear_without_stops() {
         let scale = Scale::new(500_000, &[]);
         assert_eq!([0.0, 0.25, 1.0].map(|at| scale.time_us(at)), [0, 250_000, 1_000_000]);
         assert_eq!(scale.breaks().count(), 0);
     }
 
     #[test]
-    fn spreads_close_pause_points() {
-        let pause_points = [0, 15_000, 25_000, 25_000, 40_000, 900_000];
-        let scale = Scale::new(1_200_000, &pause_points);
+    fn spreads_close_stops() {
+        let scripted_stops = [0, 15_000, 25_000, 25_000, 40_000, 900_000];
+        let scale = Scale::new(1_200_000, &scripted_stops);
         assert!(0.05 < scale.fraction(25_000) - scale.fraction(15_000));
         let idle = (scale.fraction(40_000), scale.fraction(900_000));
         assert_eq!(scale.breaks().next(), Some(idle));
-        for at_us in pause_points.into_iter().chain([33_333, 1_200_000]) {
+        for at_us in scripted_stops.into_iter().chain([33_333, 1_200_000]) {
             assert_eq!(scale.time_us(scale.fraction(at_us)), at_us);
         }
     }

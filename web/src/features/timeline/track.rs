@@ -29,7 +29,7 @@ const CHAR_WIDTH: f64 = 11.0 * MONO_ADVANCE;
 /// The timeline, as a slider over everything played so far.
 pub(super) fn track(footer: &FooterProps) -> Html {
     let timeline = &footer.timeline;
-    let scale = Scale::new(timeline.tip_us, &footer.pause_points_us);
+    let scale = Scale::new(timeline.tip_us, &footer.stop_times_us);
     let at_us = footer.frame.position.at_us;
     let width = footer.width.max(40.0);
     let x = |at_us: u64| scale.fraction(at_us) * width;
@@ -84,7 +84,7 @@ pub(super) fn track(footer: &FooterProps) -> Html {
             }
             { for timeline.branches.iter().map(|it| branch(it, &x, &footer.intent)) }
             { for without_overlaps(marks, &x).into_iter().map(|(at, it)| mark(at, it)) }
-            { for footer.pause_points_us.iter().map(|at_us| pause_point(x(*at_us))) }
+            { for footer.stop_times_us.iter().map(|at_us| scripted_stop(x(*at_us))) }
             <g id={PLAYHEAD_ID} class="playhead">
                 <circle cx="0" cy={number(BAND_TOP + BAND_HEIGHT / 2.0)} r="7" />
             </g>
@@ -119,7 +119,7 @@ fn axis_break(left: f64, right: f64) -> Option<Html> {
     })
 }
 
-fn pause_point(x: f64) -> Html {
+fn scripted_stop(x: f64) -> Html {
     html! {
         <circle
             class="timeline-pause"

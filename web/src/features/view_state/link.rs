@@ -20,7 +20,7 @@ impl ViewState {
                 .filter(|main_view| !is_default(main_view))
                 .map(Into::into),
             arrangement: self.custom_arrangement(pane),
-            pauses: session.player.stops_at_pause_points && session.runs.stops().exist(),
+            pauses: session.player.waits_at_stops && session.runs.stops().exist(),
             lecture: self.is_lecture,
             playground: session.is_free(),
             rules: self.rules.is_open,

@@ -7,14 +7,14 @@ use scene::{GridPanel, Panel, Window};
 
 /// The room of the key table throughout a run.
 pub(crate) struct TableRoom {
-    /// The width that shows the whole logs at every pause point, beside the cluster. `None` if the
+    /// The width that shows the whole logs at every stop, beside the cluster. `None` if the
     /// run has no logs, or if they are too wide for that.
     pub(crate) log_width: Option<u16>,
     /// In a run without logs, the table of rounds as the script leaves it.
     pub(crate) grid: Option<GridPanel>,
-    /// Whether it fits the pause points of a script. Otherwise it has room for whatever may come.
+    /// Whether it fits the stops of a script. Otherwise it has room for whatever may come.
     pub(crate) is_planned: bool,
-    /// The tables at those pause points.
+    /// The tables at those stops.
     pub(crate) panels: Vec<Panel>,
 }
 

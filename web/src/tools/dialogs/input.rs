@@ -84,7 +84,7 @@ impl Dialogs {
             }
             DialogAction::Share => self.open_share(workspace, fx),
             DialogAction::QrCode => self.open_qr_code(workspace, fx),
-            DialogAction::AddPause => self.open_pause_point_form(&mut workspace.session, fx),
+            DialogAction::AddPause => self.open_stop_form(&mut workspace.session, fx),
         }
     }
 

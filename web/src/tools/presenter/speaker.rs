@@ -33,8 +33,8 @@ const SECTIONS: [Section; 7] = [
 ];
 
 const BUTTONS: [(Action, &str); 5] = [
-    (Action::Playback(PlaybackAction::PreviousPausePoint), "Back"),
-    (Action::Playback(PlaybackAction::NextPausePoint), "Next"),
+    (Action::Playback(PlaybackAction::PreviousStop), "Back"),
+    (Action::Playback(PlaybackAction::NextStop), "Next"),
     (Action::Run(RunAction::BackToScript), "Back to the script"),
     (Action::Page(PageAction::Blank), "Blank"),
     (Action::Dialog(DialogAction::QrCode), "QR code"),
@@ -140,17 +140,16 @@ impl Drop for SpeakerWindow {
 fn answer(workspace: &Workspace) -> Option<String> {
     let stops = workspace.stops();
     let (script, frame) = (stops.script().actions(), stops.frame());
-    let reached = frame
-        .script
-        .iter()
-        .rposition(|action| action.pause_point && matches!(action.state, ActionStatus::Done(_)))?;
+    let reached = frame.script.iter().rposition(|action| {
+        action.scripted_stop && matches!(action.state, ActionStatus::Done(_))
+    })?;
     let question = last_question(script, reached)?;
     // An answer that a fault has suspended is about another run.
     let is_open = reveal_point(script, question).is_some_and(|index| {
         let is_ahead = reached < index
-            && frame.script[index].pause_point
+            && frame.script[index].scripted_stop
             && frame.script[index].state != ActionStatus::Suspended;
-        is_ahead || frame.pause_point == Some(index)
+        is_ahead || frame.scripted_stop == Some(index)
     });
     let solution = &script[question].solution;
     let choice = solution.correct.zip(solution.correct_choice());

@@ -77,7 +77,7 @@ fn workbench<S: Store>(state: &State<S>, workspace: &Workspace, intent: &Callbac
         // The speaker's remote also works while the caret is in the code.
         if is_in_talk && event.key() == "PageDown" && !event.shift_key() && !event.ctrl_key() {
             event.prevent_default();
-            return (!event.repeat()).then(|| Intent::of(PlaybackAction::NextPausePoint));
+            return (!event.repeat()).then(|| Intent::of(PlaybackAction::NextStop));
         }
         shortcut(&event)
     });

@@ -113,7 +113,7 @@ impl Field {
 
 /// The form "Add a stop here", as typed.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct NewPausePoint {
+pub(crate) struct NewStop {
     pub(crate) caption: String,
     pub(crate) question: String,
     pub(crate) answer: String,
@@ -128,7 +128,7 @@ pub(crate) struct NewPausePoint {
     pub(crate) hint: String,
 }
 
-/// A change of a [`NewPausePoint`]: mostly the new value of one field.
+/// A change of a [`NewStop`]: mostly the new value of one field.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum PauseEdit {
     Caption(String),

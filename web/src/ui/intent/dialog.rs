@@ -110,7 +110,7 @@ pub(crate) enum ToolIntent {
     /// Saves a change of the presented slide to the user's deck.
     KeepChange,
     EditPause(PauseEdit),
-    /// Adds the pause point of the form at the playhead.
+    /// Adds the stop of the form at the playhead.
     AddPause,
 }
 

@@ -4,7 +4,7 @@
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum PageAction {
     AllControls,
-    PausePoints,
+    WaitAtStops,
     Menu,
     System,
     OpenFile,

@@ -12,8 +12,8 @@ pub(crate) enum PlaybackAction {
     PreviousKeyEvent,
     GoToStart,
     GoToEnd,
-    NextPausePoint,
-    PreviousPausePoint,
+    NextStop,
+    PreviousStop,
 }
 
 /// An input that names a moment, a speed or a branch.

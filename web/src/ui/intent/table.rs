@@ -71,8 +71,7 @@ impl ActionInfo {
         self.repeats
             || matches!(
                 self.action,
-                Action::Playback(PlaybackAction::PreviousPausePoint)
-                    | Action::Page(PageAction::Theme)
+                Action::Playback(PlaybackAction::PreviousStop) | Action::Page(PageAction::Theme)
             )
     }
 
@@ -93,9 +92,9 @@ pub(crate) static ACTIONS: &[ActionInfo] = &[
     row(Action::Playback(PlaybackAction::PreviousKeyEvent), "previous", "Previous key event", "Go to the previous election, commit, fault or reply", &[shift("ArrowLeft")]).in_section(HelpSection::Playback).repeating(),
     row(Action::Playback(PlaybackAction::GoToStart), "first", "Go to start", "Go to the start of the run", &[key("Home")]).in_section(HelpSection::Playback),
     row(Action::Playback(PlaybackAction::GoToEnd), "last", "Go to end", "Go to the latest moment played", &[key("End")]).in_section(HelpSection::Playback),
-    row(Action::Playback(PlaybackAction::NextPausePoint), "next-pause-point", "Next stop", "Go on to the next stop; press again to skip ahead", &[key("PageDown")]).in_section(HelpSection::Playback),
-    row(Action::Playback(PlaybackAction::PreviousPausePoint), "previous-pause-point", "Previous stop", "Go back to the previous stop", &[key("PageUp")]).in_section(HelpSection::Playback),
-    row(Action::Page(PageAction::PausePoints), "pause-points", "Wait at stops", "Wait at stops, or play through them", &[key("b")]).in_section(HelpSection::Playback),
+    row(Action::Playback(PlaybackAction::NextStop), "next-pause-point", "Next stop", "Go on to the next stop; press again to skip ahead", &[key("PageDown")]).in_section(HelpSection::Playback),
+    row(Action::Playback(PlaybackAction::PreviousStop), "previous-pause-point", "Previous stop", "Go back to the previous stop", &[key("PageUp")]).in_section(HelpSection::Playback),
+    row(Action::Page(PageAction::WaitAtStops), "pause-points", "Wait at stops", "Wait at stops, or play through them", &[key("b")]).in_section(HelpSection::Playback),
     row(Action::Question(QuestionAction::ShowAnswer), "show-answer", "Show answer", "Show the answer to the last question or task", &[]).in_section(HelpSection::Playback),
     row(Action::Question(QuestionAction::CheckTask), "check-task", "Check", "Run to the end without further changes, and see whether the task is solved", &[]).in_section(HelpSection::Playback),
     row(Action::Question(QuestionAction::RetryTask), "retry-task", "Try again", "Undo your changes and return to the start of the task", &[]).in_section(HelpSection::Playback),

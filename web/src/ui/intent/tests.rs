@@ -47,9 +47,9 @@ fn shortcuts_yield_to_focused_element() {
         ("Escape", Focus::Field, Some(Action::Page(PageAction::Escape))),
         ("ArrowLeft", Focus::Tab, None),
         ("ArrowLeft", Focus::Select, None),
-        ("PageDown", Focus::Select, Some(Action::Playback(PlaybackAction::NextPausePoint))),
+        ("PageDown", Focus::Select, Some(Action::Playback(PlaybackAction::NextStop))),
         ("ArrowLeft", Focus::Slider, None),
-        ("PageDown", Focus::Slider, Some(Action::Playback(PlaybackAction::NextPausePoint))),
+        ("PageDown", Focus::Slider, Some(Action::Playback(PlaybackAction::NextStop))),
         (" ", Focus::Slider, Some(Action::Playback(PlaybackAction::PlayPause))),
         ("ArrowLeft", Focus::Stage, Some(Action::Playback(PlaybackAction::StepBack))),
     ] {

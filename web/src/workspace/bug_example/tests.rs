@@ -25,7 +25,7 @@ fn press(page: &mut Workspace, action: RunAction) {
 fn go_to_last_stop(page: &mut Workspace) {
     act(page, |page, fx| page.session.pause(fx));
     while page.stops().progress().has_next() {
-        act(page, |page, fx| page.session.seek(Seek::NextPausePoint, fx));
+        act(page, |page, fx| page.session.seek(Seek::NextStop, fx));
     }
     if page.quiz().is_answer_next() {
         act(page, |page, fx| page.answers.show(&page.session, fx));
@@ -51,7 +51,7 @@ fn example_leads_to_the_rule_and_back() {
 
     press(&mut page, RunAction::WithRule);
     assert!(page.session.player.is_playing());
-    act(&mut page, |page, fx| page.session.seek(Seek::NextPausePoint, fx));
+    act(&mut page, |page, fx| page.session.seek(Seek::NextStop, fx));
     let lines = &page.view.rules.content.as_ref().unwrap().rule.lines;
     assert!(lines.iter().any(|line| line.is_reported && line.changed_by.contains(&BUG.unwrap())));
     go_to_last_stop(&mut page);
@@ -76,7 +76,7 @@ fn lecture_view_offers_the_rule_but_a_deck_goes_on() {
     act(&mut page, |page, fx| page.open_deck(lesson, Some(cursor), fx));
     go_to_last_stop(&mut page);
     assert_eq!(bug(&page), Some("too-few-replicas"));
-    assert_eq!(buttons(&page), (PlaybackAction::NextPausePoint.into(), vec![]));
+    assert_eq!(buttons(&page), (PlaybackAction::NextStop.into(), vec![]));
 }
 
 #[test]

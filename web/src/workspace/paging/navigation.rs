@@ -140,7 +140,7 @@ impl Paging<'_> {
             Next::Slide(_) if self.is_card => "Continue",
             Next::Slide(_) | Next::Lesson => labelled(RunAction::NextSlide).1,
         };
-        (PlaybackAction::NextPausePoint.into(), label)
+        (PlaybackAction::NextStop.into(), label)
     }
 
     /// What is offered after the last stop. No key does this, so that one press too many is harmless.

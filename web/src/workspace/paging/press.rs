@@ -11,22 +11,20 @@ use crate::workspace::Workspace;
 impl Workspace {
     /// Moves the playhead, or turns the slide.
     pub(crate) fn perform_playback(&mut self, action: PlaybackAction, fx: &mut Effects) {
-        use PlaybackAction::{
-            NextPausePoint, PlayPause, PreviousPausePoint, StepBack, StepForward,
-        };
+        use PlaybackAction::{NextStop, PlayPause, PreviousStop, StepBack, StepForward};
         // Space must not play past an answer, and a card has no run to play or step.
         let skips_answer = action == PlayPause
             && self.quiz().is_answer_next()
             && self.stops().open_task().is_none();
         let turns_card = self.is_card() && matches!(action, PlayPause | StepForward);
         let has_only_experiments = self.playground().is_some() && !self.stops().exist();
-        if has_only_experiments && action == NextPausePoint {
+        if has_only_experiments && action == NextStop {
             remote_of_playground().expect("a playground has needed the controls")(self, fx);
-        } else if has_only_experiments && action == PreviousPausePoint {
+        } else if has_only_experiments && action == PreviousStop {
             self.session.seek(Seek::PreviousNotable, fx);
-        } else if action == NextPausePoint || skips_answer || turns_card {
+        } else if action == NextStop || skips_answer || turns_card {
             self.go_forward(fx);
-        } else if action == PreviousPausePoint || self.is_card() && action == StepBack {
+        } else if action == PreviousStop || self.is_card() && action == StepBack {
             self.go_back(fx);
         } else if self.playground().is_some() && action == StepForward {
             self.session.seek(Seek::NextNotable, fx);
@@ -69,7 +67,7 @@ impl Workspace {
                 return fx.push(Effect::PassKey("PageUp"));
             }
             Previous::Start => return,
-            Previous::Stop => self.session.seek(Seek::PreviousPausePoint, fx),
+            Previous::Stop => self.session.seek(Seek::PreviousStop, fx),
             Previous::Slide(cursor) => {
                 if let Some(deck) = &mut self.deck {
                     deck.show(cursor, &mut self.session, &mut self.view, fx);

@@ -70,9 +70,9 @@ impl Talk {
     /// Goes on, and skips the animation.
     fn forward(&mut self) {
         let is_stop = self.0.paging().next() == Next::Stop;
-        self.press(PlaybackAction::NextPausePoint);
+        self.press(PlaybackAction::NextStop);
         if is_stop {
-            self.press(PlaybackAction::NextPausePoint);
+            self.press(PlaybackAction::NextStop);
             let stops = self.0.stops();
             // Only a violation that the audience may have caused halts on the way.
             if stops.progress().here.is_none() {
@@ -85,7 +85,7 @@ impl Talk {
 
     /// Plays to the next stop, and returns each caption on the way.
     fn captions_until_stop(&mut self) -> Vec<String> {
-        self.press(PlaybackAction::NextPausePoint);
+        self.press(PlaybackAction::NextStop);
         let mut captions = Vec::new();
         while self.0.session.player.is_playing() {
             captions.push(self.screen().caption);
@@ -128,7 +128,7 @@ impl Talk {
         let has_verdict = self.0.quiz().verdict().is_some();
         let is_kept = match (label, preview.as_str()) {
             (_, "The end") => after == before,
-            _ if action != PlaybackAction::NextPausePoint.into() => false,
+            _ if action != PlaybackAction::NextStop.into() => false,
             ("Back to the script", "Back to the script") => {
                 after == *left && !self.0.is_off_script()
             }
@@ -169,12 +169,12 @@ fn walk(mut talk: Talk, rng: &mut Rng) -> Vec<&'static str> {
                     && talk.0.stops().open_task().is_none()
                     || !was_off_script && next != Next::End;
                 if is_reversible && rng.permille(400) {
-                    talk.press(PlaybackAction::PreviousPausePoint);
+                    talk.press(PlaybackAction::PreviousStop);
                     assert_eq!(talk.screen(), before, "Back undoes {next:?}");
                     talk.forward();
                 }
             }
-            '<' => talk.press(PlaybackAction::PreviousPausePoint),
+            '<' => talk.press(PlaybackAction::PreviousStop),
             'x' if !talk.0.is_card() => {
                 talk.inject(rng.pick(&["crash s1", "isolate s2", "pause c1"]).unwrap());
                 // A fault before the first one replaces it.
@@ -216,7 +216,7 @@ fn every_way_back_ends_at_the_very_stop() {
         |talk| talk.act(Workspace::return_to_script),
         |talk| {
             while talk.0.is_off_script() {
-                assert_eq!(talk.0.pane().data.frame.pause_point, None, "a caption has survived");
+                assert_eq!(talk.0.pane().data.frame.scripted_stop, None, "a caption has survived");
                 talk.forward();
             }
         },
@@ -277,7 +277,7 @@ fn way_back_follows_an_earlier_fault() {
     let mut talk = Talk::open("#deck=raft&slide=old-leader&stop=4");
     talk.inject("crash s1");
     for _ in 0..3 {
-        talk.press(PlaybackAction::PreviousPausePoint);
+        talk.press(PlaybackAction::PreviousStop);
     }
     let expected = talk.screen();
     talk.inject("isolate s2");
@@ -332,8 +332,8 @@ fn lecture_view_waits_at_the_stops_of_a_link() {
     let run =
         "system = 'raft'\naction = [{ at = '100ms', say = 'Nobody leads yet.', pause = true }]";
     let link = format!("#{}", link::encode(&file::read(run).unwrap()));
-    assert!(!workspace(&link).session.player.stops_at_pause_points);
-    assert!(Talk::open(&link).0.session.player.stops_at_pause_points);
+    assert!(!workspace(&link).session.player.waits_at_stops);
+    assert!(Talk::open(&link).0.session.player.waits_at_stops);
 }
 
 #[test]
@@ -404,7 +404,10 @@ fn opening_the_second_run_keeps_the_place_in_the_talk() {
         // These presses pass a question and its answer, and stay within the run.
         for _ in 0..5 {
             curious.act(|page, fx| page.session.activate_other(fx));
-            assert!(curious.0.pane().data.frame.script.iter().all(|it| !it.pause_point), "{link}");
+            assert!(
+                curious.0.pane().data.frame.script.iter().all(|it| !it.scripted_stop),
+                "{link}"
+            );
             assert_eq!(place(&curious), place(&plain), "{link}");
             plain.forward();
             curious.forward();
@@ -412,7 +415,7 @@ fn opening_the_second_run_keeps_the_place_in_the_talk() {
         }
         curious.act(|page, fx| page.session.activate_other(fx));
         for talk in [&mut plain, &mut curious] {
-            talk.press(PlaybackAction::PreviousPausePoint);
+            talk.press(PlaybackAction::PreviousStop);
         }
         assert_eq!(curious.screen(), plain.screen(), "{link}");
     }
@@ -423,7 +426,7 @@ fn choice_beside_the_second_run_plays_to_the_next_stop() {
     let mut talk = Talk::open("#deck=operations&slide=five-instead-of-three&stop=1");
     talk.act(|page, fx| page.session.activate_other(fx));
     talk.act(|page, fx| page.pick(0, fx));
-    assert_eq!(talk.0.session.player.mode, Mode::ToPausePoint);
+    assert_eq!(talk.0.session.player.mode, Mode::ToStop);
 }
 
 #[test]

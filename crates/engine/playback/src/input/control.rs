@@ -1,5 +1,5 @@
 //! The arguments and results of the calls that play, seek and edit a run. The crate's
-//! documentation defines their terms, such as playhead, tip and pause point.
+//! documentation defines their terms, such as playhead, tip and stop.
 
 use run_format::SavedRun;
 
@@ -14,15 +14,15 @@ pub enum Seek {
     NextNotable,
     /// To the previous such event, or to the start.
     PreviousNotable,
-    /// To the next event with a mark on the timeline, or the next pause point.
+    /// To the next event with a mark on the timeline, or the next stop.
     NextMark,
     /// To the previous event with a mark, or to the start.
     PreviousMark,
-    /// To the next pause point of the script, at most to the end of the run. Stays if no pause
-    /// point is left.
-    NextPausePoint,
-    /// To the pause point before the playhead, or to the start.
-    PreviousPausePoint,
+    /// To the next stop of the script, at most to the end of the run. Stays if no
+    /// stop is left.
+    NextStop,
+    /// To the stop before the playhead, or to the start.
+    PreviousStop,
     /// To this time, in microseconds. Beyond the tip, new steps are simulated.
     To(u64),
     /// Right after this many steps.
@@ -66,19 +66,19 @@ pub enum StopReason {
     StepLimit,
     /// An invariant was violated at this step, for the first time.
     Violation,
-    /// A pause point of the script. Only playing, and seeking between pause points, stop there.
+    /// A stop of the script. Only playing, and seeking between stops, end there.
     /// Call again to continue.
-    PausePoint,
+    ScriptedStop,
     /// No event is scheduled.
     Idle,
     /// The event of [`Seek::Until`] did not occur by its time limit.
     TimedOut,
 }
 
-/// The position of the next pause point of the script.
+/// The position of the next stop of the script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NextPausePoint {
-    /// The run pauses at this time, in microseconds: at the pause point, or at a violation before
+pub enum NextStop {
+    /// The run pauses at this time, in microseconds: at the stop, or at a violation before
     /// it.
     At(u64),
     /// It is beyond the step limit of the look-ahead, or the stops of what-if mode are not planned yet.
@@ -86,7 +86,7 @@ pub enum NextPausePoint {
     /// The run does not reach it within the time of its script. This can happen with another seed,
     /// or after an intervention.
     Never,
-    /// No pause point is left.
+    /// No stop is left.
     NoneLeft,
 }
 

@@ -37,9 +37,9 @@ const SHORTEST_MS: f64 = 0.001;
 /// The most steps that are played towards one target.
 const STEPS_MAX: u32 = 200;
 
-/// What a playing run does at a pause point.
+/// What a playing run does at a stop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum AtPausePoints {
+pub enum AtStops {
     /// It pauses.
     Pause,
     /// It continues.
@@ -197,7 +197,7 @@ impl Pace {
         simulation: &mut Simulation,
         mut paired: Option<PairedRun<'_>>,
         (now_ms, passed_ms): (f64, f64),
-        at_pause_points: AtPausePoints,
+        at_stops: AtStops,
         has_time: &mut dyn FnMut() -> bool,
     ) -> Option<StopReason> {
         self.follow_way(now_ms, passed_ms);
@@ -240,7 +240,7 @@ impl Pace {
             }
             match advanced.stop {
                 StopReason::Reached => {}
-                StopReason::PausePoint if at_pause_points == AtPausePoints::Continue => {}
+                StopReason::ScriptedStop if at_stops == AtStops::Continue => {}
                 StopReason::StepLimit => {
                     if !has_time() {
                         return None;
@@ -248,7 +248,7 @@ impl Pace {
                 }
                 StopReason::Violation
                 | StopReason::Idle
-                | StopReason::PausePoint
+                | StopReason::ScriptedStop
                 | StopReason::TimedOut => {
                     return Some(advanced.stop);
                 }

@@ -33,7 +33,7 @@ pub fn record(
     // Any word may be false about another cluster. A client that joins with its first command has no
     // part in what came before.
     if run.suspension.is_none() && before.is_some_and(|before| !is_same_cluster(&run, before)) {
-        for action in run.script.iter_mut().filter(|action| action.is_pause_point()) {
+        for action in run.script.iter_mut().filter(|action| action.is_stop()) {
             if action.authorship == Authorship::Own {
                 action.authorship = Authorship::Unchecked;
             }
@@ -69,7 +69,7 @@ impl Writer {
             Role::Narrated => return self.write_narrated(line, rest),
             // What was planned without this command no longer holds.
             Role::Silent => self.upcoming.clear(),
-            // The next pause point after a task is its goal.
+            // The next stop after a task is its goal.
             Role::Words if line.action.is_task() => self.upcoming.clear(),
             Role::Words | Role::Request => {}
         }

@@ -18,7 +18,7 @@ pub(crate) use self::captions::News;
 pub(crate) use self::look_ahead::{LookAhead, way_to_stop};
 use crate::input::control::{NarratedAdvance, Novelty, StopReason};
 use crate::observe::replay::{Observation, Observer};
-use crate::story::pause_points::PauseFinder;
+use crate::story::scripted_stops::PauseFinder;
 use crate::story::what_if::Stops;
 use crate::timeline::{Granularity, Timeline};
 
@@ -60,7 +60,7 @@ impl Narrator {
         narrator
     }
 
-    /// Plays until this time, the next pause point, or the next narrated event.
+    /// Plays until this time, the next stop, or the next narrated event.
     pub(crate) fn play(
         &mut self,
         timeline: &mut Timeline,

@@ -1,4 +1,4 @@
-//! How far a scenario's script has come at the playhead: its pause points, questions and tasks, and
+//! How far a scenario's script has come at the playhead: its stops, questions and tasks, and
 //! what a command of the user does to it.
 //!
 //! Invariant: nothing here changes a run.
@@ -26,7 +26,7 @@ pub struct ScriptProgress<'a> {
     parsed: &'a Script<Cluster>,
     run: &'a Run<Cluster>,
     at: Micros,
-    /// The pause points up to the playhead.
+    /// The stops up to the playhead.
     passed: &'a [Moment],
 }
 
@@ -39,7 +39,7 @@ impl<'a> ScriptProgress<'a> {
             parsed: timeline.script(),
             run: &playhead.run,
             at: playhead.at,
-            passed: &timeline.history().pause_points[..playhead.run.pause_points().len()],
+            passed: &timeline.history().scripted_stops[..playhead.run.scripted_stops().len()],
         }
     }
 
@@ -71,44 +71,44 @@ impl<'a> ScriptProgress<'a> {
             && self.hidden_details().any(|detail| *detail == Detail::Bug)
     }
 
-    /// The action whose pause point is at the playhead.
-    pub(crate) fn pause_point_here(self) -> Option<usize> {
+    /// The action whose stop is at the playhead.
+    pub(crate) fn scripted_stop_here(self) -> Option<usize> {
         let here = Moment { step: self.run.world().steps(), at: self.at };
-        self.run.pause_points().last().copied().filter(|_| self.passed.last() == Some(&here))
+        self.run.scripted_stops().last().copied().filter(|_| self.passed.last() == Some(&here))
     }
 
-    /// At a pause point, the one before it.
-    pub(crate) fn previous_pause_point(self) -> Option<Moment> {
-        self.pause_point_here()?;
+    /// At a stop, the one before it.
+    pub(crate) fn previous_scripted_stop(self) -> Option<Moment> {
+        self.scripted_stop_here()?;
         self.passed.iter().nth_back(1).copied()
     }
 
-    /// At a pause point, the time of the one before it, or of the start.
+    /// At a stop, the time of the one before it, or of the start.
     pub(crate) fn previous_pause_time(self) -> Option<Micros> {
-        self.pause_point_here()?;
-        Some(self.previous_pause_point().map_or(Micros(0), |previous| previous.at))
+        self.scripted_stop_here()?;
+        Some(self.previous_scripted_stop().map_or(Micros(0), |previous| previous.at))
     }
 
-    /// Whether the author has a pause point behind the playhead and one ahead, and no task is open.
-    pub(crate) fn is_between_pause_points(self) -> bool {
-        !self.passed.is_empty() && self.open_task().is_none() && self.has_pause_point_left()
+    /// Whether the author has a stop behind the playhead and one ahead, and no task is open.
+    pub(crate) fn is_between_stops(self) -> bool {
+        !self.passed.is_empty() && self.open_task().is_none() && self.has_scripted_stop_left()
     }
 
-    pub(crate) fn has_pause_point_left(self) -> bool {
-        self.next_pause_point().is_some()
+    pub(crate) fn has_scripted_stop_left(self) -> bool {
+        self.next_scripted_stop().is_some()
     }
 
-    /// The first action that is a pause point and is yet to come.
-    pub fn next_pause_point(self) -> Option<usize> {
-        open_pause_points(self.run, self.actions()).next()
+    /// The first action that is a stop and is yet to come.
+    pub fn next_scripted_stop(self) -> Option<usize> {
+        open_stops(self.run, self.actions()).next()
     }
 
-    /// The action and the position of the last pause point up to the playhead.
-    pub(crate) fn last_pause_point(self) -> Option<(usize, Moment)> {
-        Some((*self.run.pause_points().last()?, *self.passed.last()?))
+    /// The action and the position of the last stop up to the playhead.
+    pub(crate) fn last_scripted_stop(self) -> Option<(usize, Moment)> {
+        Some((*self.run.scripted_stops().last()?, *self.passed.last()?))
     }
 
-    /// The time after which no pause point is expected any more.
+    /// The time after which no stop is expected any more.
     pub(crate) fn end(self) -> Micros {
         if self.saved.until_us != 0 {
             return Micros(self.saved.until_us);
@@ -121,14 +121,11 @@ impl<'a> ScriptProgress<'a> {
     }
 }
 
-/// The indices of the pause points that a run has yet to reach. A suspended run still sends the
-/// request of a pause point, but does not wait there.
-pub(crate) fn open_pause_points(
-    run: &Run<Cluster>,
-    script: &[Action],
-) -> impl Iterator<Item = usize> {
+/// The indices of the stops that a run has yet to reach. A suspended run still sends the
+/// request of a stop, but does not wait there.
+pub(crate) fn open_stops(run: &Run<Cluster>, script: &[Action]) -> impl Iterator<Item = usize> {
     (0..script.len()).filter(move |index| {
-        script[*index].is_pause_point()
+        script[*index].is_stop()
             && run.actions()[*index].is_open()
             && run.rescheduled(*index).is_none()
     })

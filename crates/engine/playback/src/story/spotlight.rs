@@ -67,7 +67,7 @@ pub fn tone(subject: &Subject, scene: &Scene) -> Option<Tone> {
     tone.or_else(|| is_compacted().then_some(Tone::Plain))
 }
 
-/// What a pause point highlights. It applies to both runs of a comparison.
+/// What a stop highlights. It applies to both runs of a comparison.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Cue {
     /// What a caption names or implies.

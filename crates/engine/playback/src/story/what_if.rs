@@ -2,7 +2,7 @@
 //!
 //! The run is played ahead beside its *baseline*, which lacks the last intervention (`planner`,
 //! `record`). Where their lanes differ (`comparison`), and which key notes only the run has, are its
-//! *findings* (`findings`). Each is a *stop*, which acts as a pause point, and so is the outcome once
+//! *findings* (`findings`). Each is a *stop*, like one of a script, and so is the outcome once
 //! the run has settled (`settling`). The words are those of [`Outcome`].
 //!
 //! Invariant: nothing here knows a system, or gives a reason that the system has not given. A weak
@@ -48,7 +48,7 @@ pub struct Consequences {
     outcome: Option<Rc<Outcome>>,
     /// See [`Plan::ending`].
     ending: Option<Box<Run<Cluster>>>,
-    pause_points: Vec<Moment>,
+    scripted_stops: Vec<Moment>,
 }
 
 /// What the stops are planned for.
@@ -137,9 +137,9 @@ impl Consequences {
         self.ending.as_deref()
     }
 
-    /// The pause points of the script that planning has passed.
-    pub(crate) fn pause_points(&self) -> &[Moment] {
-        &self.pause_points
+    /// The stops of the script that planning has passed.
+    pub(crate) fn scripted_stops(&self) -> &[Moment] {
+        &self.scripted_stops
     }
 
     /// Pauses also at the stops of a compared run, or no longer if there is none.
@@ -172,10 +172,10 @@ impl Consequences {
             Some(ControlFlow::Break(plan)) => {
                 self.subject.as_mut().expect("a planner has a subject").has_failed = plan.is_none();
                 self.stops = plan.as_ref().map(Stops::of_plan).unwrap_or_default();
-                if let Some(Plan { outcome, is_reached, ending, pause_points }) = plan {
+                if let Some(Plan { outcome, is_reached, ending, scripted_stops }) = plan {
                     self.outcome = is_reached.then(|| Rc::new(outcome));
                     self.ending = Some(Box::new(ending));
-                    self.pause_points = pause_points;
+                    self.scripted_stops = scripted_stops;
                 }
             }
             None => {}
@@ -252,13 +252,13 @@ fn round_trips_us(timeline: &Timeline) -> u64 {
 
 #[cfg(test)]
 mod tests {
-    use crate::input::control::{NextPausePoint, RunEdit, Seek, StopReason};
+    use crate::input::control::{NextStop, RunEdit, Seek, StopReason};
     use crate::simulation::Simulation;
-    use crate::test_support::{SECOND_US, action, pause_point, simulation};
+    use crate::test_support::{SECOND_US, action, scripted_stop, simulation};
 
     /// A scenario in which the user has just crashed the leader.
     fn after_crash() -> Simulation {
-        let mut simulation = simulation(&[action(2, "c1 put x 1"), pause_point(3)]);
+        let mut simulation = simulation(&[action(2, "c1 put x 1"), scripted_stop(3)]);
         simulation.seek(Seek::To(SECOND_US), u32::MAX);
         simulation.what_if("crash leader").unwrap();
         simulation
@@ -270,7 +270,7 @@ mod tests {
         loop {
             let caption = simulation.captions().narration().headline.to_string();
             stops.push((simulation.position().at_us, caption));
-            if simulation.seek(Seek::NextPausePoint, u32::MAX).stop != StopReason::PausePoint {
+            if simulation.seek(Seek::NextStop, u32::MAX).stop != StopReason::ScriptedStop {
                 return stops;
             }
         }
@@ -306,15 +306,15 @@ mod tests {
         planned.plan_consequences(u32::MAX);
         let mut simulation = after_crash();
         simulation.plan_consequences(0);
-        assert_eq!(simulation.next_pause_point(1_000), NextPausePoint::BeyondLimit);
+        assert_eq!(simulation.next_scripted_stop(1_000), NextStop::BeyondLimit);
         let result = loop {
             let result = simulation.advance(9 * SECOND_US, 200);
             if result.stop != StopReason::StepLimit {
                 break result;
             }
         };
-        assert_eq!(result.stop, StopReason::PausePoint);
-        assert_eq!(NextPausePoint::At(result.at_us), planned.next_pause_point(1_000));
+        assert_eq!(result.stop, StopReason::ScriptedStop);
+        assert_eq!(NextStop::At(result.at_us), planned.next_scripted_stop(1_000));
     }
 
     #[test]

@@ -20,8 +20,8 @@ pub(crate) struct Discards(Vec<Discard>);
 pub(crate) struct Discard {
     step: u64,
     pub(crate) at: Micros,
-    /// The number of pause points before it.
-    pub(crate) pause_points: usize,
+    /// The number of stops before it.
+    pub(crate) scripted_stops: usize,
     pub(crate) node: NodeId,
     pub(crate) cells: Vec<LogCell>,
 }
@@ -41,8 +41,8 @@ impl Discards {
         // The entries stay on the disk until its next fsync, so later writes report them again.
         let previous = self.0.iter().rev().take(RECENT_MAX).find(|it| it.node == node);
         if previous.is_none_or(|it| it.cells != cells) {
-            let (step, pause_points) = (world.steps(), run.pause_points().len());
-            self.0.push(Discard { step, at: world.now(), pause_points, node, cells });
+            let (step, scripted_stops) = (world.steps(), run.scripted_stops().len());
+            self.0.push(Discard { step, at: world.now(), scripted_stops, node, cells });
         }
     }
 

@@ -18,7 +18,7 @@ use crate::observe::replay::{Moment, Unobserved};
 
 impl Timeline {
     /// Runs a command at the playhead. If that is in the past, the rest is kept as a branch.
-    /// If the script is suspended already, `suspension` only decides which pause points still come.
+    /// If the script is suspended already, `suspension` only decides which stops still come.
     pub(crate) fn intervene(&mut self, command: Command, suspension: Option<Suspension>) {
         if let Some(suspension) = &suspension
             && self.playhead.run.is_suspended()
@@ -28,7 +28,7 @@ impl Timeline {
         let run = &self.playhead.run;
         let earlier = self.script.suspension.clone().filter(|_| run.is_suspended());
         let done = run.interventions_done();
-        let pause_points = run.pause_points().len();
+        let scripted_stops = run.scripted_stops().len();
         let here = self.playhead.moment();
         // A replay would make the intervention before the captions that followed the last step.
         if run.has_idled() {
@@ -52,10 +52,10 @@ impl Timeline {
         self.branches.undone.clear();
         self.branches.undo_groups.truncate(done);
         self.apply_interventions();
-        self.show_captions(pause_points);
+        self.show_captions(scripted_stops);
     }
 
-    /// From the playhead on, leaves out the pause points that the suspension keeps, except these.
+    /// From the playhead on, leaves out the stops that the suspension keeps, except these.
     fn keep_only(&mut self, kept_us: &[u64]) {
         let here = self.playhead.moment();
         let Some(suspension) = &mut Rc::make_mut(&mut self.script).suspension else { return };
@@ -100,7 +100,7 @@ impl Timeline {
         let suspension = script.suspension.take_if(|it| (at_us, nth) <= (it.at_us, it.nth));
         self.digests.before_interventions.pop();
         self.return_to(at_us, nth);
-        self.show_captions(suspension.as_ref().map_or(usize::MAX, |it| it.pause_points.into()));
+        self.show_captions(suspension.as_ref().map_or(usize::MAX, |it| it.scripted_stops.into()));
         self.branches.undone.push((last, suspension));
         Ok(())
     }
@@ -134,7 +134,7 @@ impl Timeline {
     pub(crate) fn end_suspension(&mut self) {
         if let Some(suspension) = Rc::make_mut(&mut self.script).suspension.take() {
             self.return_to(suspension.at_us, suspension.nth);
-            self.show_captions(suspension.pause_points.into());
+            self.show_captions(suspension.scripted_stops.into());
         }
     }
 
@@ -159,7 +159,7 @@ impl Timeline {
         self.branches.undone.clear();
         // The user has seen the violations of this branch, so they do not stop it again.
         let reported = std::mem::replace(&mut self.violation_reported, u64::MAX);
-        self.play(branch.tip, self.budget(u32::MAX), Granularity::PausePoints, &mut Unobserved);
+        self.play(branch.tip, self.budget(u32::MAX), Granularity::ScriptedStops, &mut Unobserved);
         self.violation_reported = reported.max(self.playhead.steps());
         // Put the playhead at the fork, so that the user can watch the difference.
         self.seek_time(fork, self.budget(u32::MAX));
@@ -170,7 +170,7 @@ impl Timeline {
     /// ones, so the same steps are played again.
     pub(crate) fn set_names(&mut self, names: DisplayNames) {
         let here = self.playhead.moment();
-        let pause_points = self.playhead.run.pause_points().len();
+        let scripted_stops = self.playhead.run.scripted_stops().len();
         let tip = Moment { step: self.history.steps.len(), at: self.history.tip };
         let has_headlines = self.history.headlines.is_some();
 
@@ -193,7 +193,7 @@ impl Timeline {
         self.seek_step(tip.step, self.budget(u32::MAX));
         self.move_playhead(tip.at);
         self.go_to(here);
-        self.show_captions(pause_points);
+        self.show_captions(scripted_stops);
         self.violation_reported = reported;
     }
 

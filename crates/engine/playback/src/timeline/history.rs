@@ -25,8 +25,8 @@ pub(crate) struct History {
     /// The furthest time played so far.
     pub(crate) tip: Micros,
     pub(crate) steps: StepLog,
-    /// The pause points that the run has reached, in order.
-    pub(crate) pause_points: Vec<Moment>,
+    /// The stops that the run has reached, in order.
+    pub(crate) scripted_stops: Vec<Moment>,
     pub(crate) discards: Discards,
     pub(crate) evidence: EvidenceLog,
     pub(crate) lanes: LaneLog,
@@ -56,7 +56,7 @@ impl History {
         let mut history = Self {
             tip: Micros(0),
             steps: StepLog::default(),
-            pause_points: Vec::new(),
+            scripted_stops: Vec::new(),
             discards: Discards::default(),
             evidence: EvidenceLog::default(),
             lanes: LaneLog::default(),
@@ -134,11 +134,11 @@ impl History {
         }
     }
 
-    /// Adds the pause points that the run has reached for the first time.
-    pub(super) fn record_pause_points(&mut self, run: &Run<Cluster>) {
-        for action in run.pause_points().iter().skip(self.pause_points.len()) {
+    /// Adds the stops that the run has reached for the first time.
+    pub(super) fn record_stops(&mut self, run: &Run<Cluster>) {
+        for action in run.scripted_stops().iter().skip(self.scripted_stops.len()) {
             if let ActionState::Done(at) = run.actions()[*action] {
-                self.pause_points.push(Moment { step: run.world().steps(), at });
+                self.scripted_stops.push(Moment { step: run.world().steps(), at });
             }
         }
     }
@@ -171,7 +171,7 @@ impl History {
         self.headlines.iter_mut().for_each(|headlines| headlines.truncate(steps));
         self.lanes.truncate(Moment { step: steps, at: tip });
         self.checkpoints.truncate(steps);
-        self.pause_points.truncate(run.pause_points().len());
+        self.scripted_stops.truncate(run.scripted_stops().len());
         self.epochs.retain(|epoch| epoch.start.step <= steps);
         self.samples.truncate(tip);
         self.tip = tip;

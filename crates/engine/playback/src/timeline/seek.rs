@@ -14,9 +14,9 @@ use crate::observe::replay::{Moment, Unobserved};
 const FOREVER: Micros = World::<Cluster>::TIME_MAX;
 
 impl Timeline {
-    /// Plays one event: a step, or a pause point that only shows a caption or asks a question.
+    /// Plays one event: a step, or a stop that only shows a caption or asks a question.
     pub(crate) fn step_forward(&mut self) -> StopReason {
-        let Some(advance) = self.advance(FOREVER, Granularity::PausePoints) else {
+        let Some(advance) = self.advance(FOREVER, Granularity::ScriptedStops) else {
             return StopReason::Idle;
         };
         self.move_playhead(advance.at());
@@ -79,12 +79,12 @@ impl Timeline {
         stop
     }
 
-    /// Goes to the next step with a mark, or to the next pause point.
+    /// Goes to the next step with a mark, or to the next stop.
     pub(crate) fn seek_next_mark(&mut self, mut budget: Budget) -> StopReason {
         while budget.take_step() {
             let stop = self.step_forward();
             let here = self.playhead.moment();
-            let passed = &self.history.pause_points[..self.playhead.run.pause_points().len()];
+            let passed = &self.history.scripted_stops[..self.playhead.run.scripted_stops().len()];
             if stop != StopReason::Reached
                 || self.history.is_marked(here.step)
                 || passed.last() == Some(&here)
@@ -110,7 +110,7 @@ impl Timeline {
             return StopReason::Reached;
         }
         self.restore_if_closer(step);
-        let stop = self.play(to, budget, Granularity::PausePoints, &mut Unobserved);
+        let stop = self.play(to, budget, Granularity::ScriptedStops, &mut Unobserved);
         if stop == StopReason::TimedOut { StopReason::Reached } else { stop }
     }
 
@@ -136,11 +136,11 @@ impl Timeline {
         budget: Budget,
     ) -> StopReason {
         let mut finder =
-            TargetFinder::new(target, &self.saved.script, self.playhead.run.pause_points());
-        self.play(until, budget, Granularity::PausePoints, &mut finder)
+            TargetFinder::new(target, &self.saved.script, self.playhead.run.scripted_stops());
+        self.play(until, budget, Granularity::ScriptedStops, &mut finder)
     }
 
-    /// Goes to the position that the link or file has saved, past all violations and pause points.
+    /// Goes to the position that the link or file has saved, past all violations and stops.
     pub(crate) fn seek_saved_position(&mut self, mut budget: Budget) -> StopReason {
         let Some(saved) = self.saved.position else { return StopReason::Reached };
         let to = Micros(saved.at_us);
@@ -163,14 +163,14 @@ impl Timeline {
         StopReason::StepLimit
     }
 
-    /// Goes to the pause point with this index among those that the run has reached.
-    pub(crate) fn seek_pause_point(&mut self, index: usize) -> StopReason {
-        let moment = self.history.pause_points[index];
+    /// Goes to the stop with this index among those that the run has reached.
+    pub(crate) fn seek_scripted_stop(&mut self, index: usize) -> StopReason {
+        let moment = self.history.scripted_stops[index];
         self.go_to(moment);
-        while self.playhead.run.pause_points().len() <= index
-            && self.advance(moment.at, Granularity::PausePoints).is_some()
+        while self.playhead.run.scripted_stops().len() <= index
+            && self.advance(moment.at, Granularity::ScriptedStops).is_some()
         {}
-        StopReason::PausePoint
+        StopReason::ScriptedStop
     }
 
     /// Goes to a moment of the history. The captions after its last step are not shown.

@@ -15,7 +15,7 @@ pub(super) struct TargetFinder {
 }
 
 impl TargetFinder {
-    /// `passed` are the actions whose pause points are behind the playhead.
+    /// `passed` are the actions whose stops are behind the playhead.
     pub(super) fn new(target: TargetEvent, script: &[Action], passed: &[usize]) -> Self {
         let is_ahead =
             |index: &usize| !script[*index].question.is_empty() && !passed.contains(index);
@@ -43,9 +43,9 @@ impl Observer for TargetFinder {
             TargetEvent::Action(index) => {
                 let is_done = run.actions().get(index).is_some_and(|it| !it.is_open());
                 if !is_done
-                    && run.pause_points().last().is_some_and(|it| self.questions.contains(it))
+                    && run.scripted_stops().last().is_some_and(|it| self.questions.contains(it))
                 {
-                    return Some(StopReason::PausePoint);
+                    return Some(StopReason::ScriptedStop);
                 }
                 is_done
             }

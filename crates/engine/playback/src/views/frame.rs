@@ -37,7 +37,7 @@ pub(crate) fn script(run: &Run<Cluster>, script: &[Action]) -> Vec<ScriptAction>
         // A suspended run still sends the request, but tells nothing about it.
         if run.rescheduled(index).is_some() {
             action.caption.clear();
-            action.pause_point = false;
+            action.scripted_stop = false;
         }
     }
     for it in run.ignored() {
@@ -102,7 +102,7 @@ fn script_action((action, state): (&Action, &ActionState)) -> ScriptAction {
         trigger: trigger_text(&action.trigger),
         command: action.statement.clone(),
         caption: action.caption.clone(),
-        pause_point: action.is_pause_point(),
+        scripted_stop: action.is_stop(),
         question: action.question.clone(),
         is_task: action.is_task(),
         state: match state {

@@ -83,7 +83,7 @@ fn comparisons(recent: &[&Finding], timeline: &Timeline, hop_us: u64) -> Vec<Log
 /// At a stop, the step of the stop before it, if the run has moved on since. What was compared until
 /// then belongs to that caption.
 fn earlier_step(timeline: &Timeline) -> Option<u64> {
-    let previous = ScriptProgress::of(timeline).previous_pause_point()?;
+    let previous = ScriptProgress::of(timeline).previous_scripted_stop()?;
     (previous.step < timeline.playhead().steps()).then_some(previous.step)
 }
 
@@ -131,7 +131,7 @@ fn reply_flaw(client: NodeId, step: u64, timeline: &Timeline) -> &'static str {
 
 /// Shows the quorum that the caption is about. Marking that of every commit would make nodes flash.
 fn mark_quorum(scene: &mut Scene, recent: &[&Finding], timeline: &Timeline, hop_us: u64) {
-    let is_at_stop = ScriptProgress::of(timeline).pause_point_here().is_some();
+    let is_at_stop = ScriptProgress::of(timeline).scripted_stop_here().is_some();
     for finding in recent {
         let Evidence::Quorum(counted, tally) = finding.evidence else { continue };
         let (step, age_us) = (finding.moment.step, age_us(finding, timeline));

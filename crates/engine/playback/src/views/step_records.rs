@@ -101,7 +101,7 @@ impl StepRecords {
 
 fn story(timeline: &Timeline) -> Option<Vec<Rc<StepRecord>>> {
     let script = &timeline.saved().script;
-    let last_stop = script.iter().rposition(Action::is_pause_point)?;
+    let last_stop = script.iter().rposition(Action::is_stop)?;
     let is_held = timeline.playhead().run.is_held();
     if is_held || script.iter().any(Action::is_task) || !timeline.interventions().is_empty() {
         return None;

@@ -7,17 +7,17 @@ use scene::{LogPanel, LogRow, Panel, Scene, Window};
 
 use super::{Picture, hide, mechanism};
 use crate::input::control::StopReason;
-use crate::story::pause_points::Navigator;
 use crate::story::script::ScriptProgress;
+use crate::story::scripted_stops::Navigator;
 use crate::story::what_if::Stops;
 use crate::timeline::Timeline;
 use crate::timeline::discards::Discard;
 
-/// How many steps may lie between two pause points. More would delay the opening of the run.
+/// How many steps may lie between two stops. More would delay the opening of the run.
 const LOOK_AHEAD_STEPS: u32 = 3_000;
 /// A table of rounds has room for at least this many, so that a fault can add one.
 const ROWS_MIN: usize = 2;
-/// A discarded entry is shown this long, and in any case at the next pause point.
+/// A discarded entry is shown this long, and in any case at the next stop.
 const DISCARD_US: u64 = 500_000;
 
 /// The size of a run's tables.
@@ -32,7 +32,7 @@ impl Tables {
     /// timeline of its own and no replay.
     pub(crate) fn plan(&mut self, timeline: &Timeline) -> Option<Vec<Panel>> {
         let script = &timeline.saved().script;
-        if !script.iter().any(Action::is_pause_point) || script.iter().any(Action::is_task) {
+        if !script.iter().any(Action::is_stop) || script.iter().any(Action::is_task) {
             return None;
         }
         let scripted = SavedRun {
@@ -45,10 +45,10 @@ impl Tables {
             Timeline::open(timeline.playhead().world().config().system, &scripted).ok()?;
         let (unplanned, window, spares) = (Self::default(), Window::default(), NodeSet::default());
         let mut panels = unplanned.scene(&copy, window, spares).panels;
-        while ScriptProgress::of(&copy).has_pause_point_left() {
+        while ScriptProgress::of(&copy).has_scripted_stop_left() {
             let navigator = Navigator { timeline: &mut copy, stops: &Stops::default() };
             let stop = navigator.seek_next(LOOK_AHEAD_STEPS);
-            if !matches!(stop, StopReason::PausePoint | StopReason::Violation) {
+            if !matches!(stop, StopReason::ScriptedStop | StopReason::Violation) {
                 return None;
             }
             panels.extend(unplanned.scene(&copy, window, spares).panels);
@@ -123,11 +123,11 @@ fn earlier_window(
 fn shown_discards(timeline: &Timeline) -> impl Iterator<Item = &Discard> {
     let playhead = timeline.playhead();
     let script = ScriptProgress::of(timeline);
-    let passed = playhead.run.pause_points().len();
+    let passed = playhead.run.scripted_stops().len();
     timeline.history().discards.recent(playhead.steps()).filter(move |it| {
         playhead.at.0 <= it.at.0 + DISCARD_US
-            || (passed == it.pause_points + 1 && script.pause_point_here().is_some())
-            || (passed == it.pause_points && script.has_pause_point_left())
+            || (passed == it.scripted_stops + 1 && script.scripted_stop_here().is_some())
+            || (passed == it.scripted_stops && script.has_scripted_stop_left())
     })
 }
 

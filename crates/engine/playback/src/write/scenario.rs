@@ -149,7 +149,7 @@ impl Outcome {
         let at_us = intervention.at_us;
         match late {
             None => {
-                let seen = self.pause_points_before(intervention);
+                let seen = self.stops_before(intervention);
                 let next = saved.script.iter().enumerate().position(|(index, action)| {
                     let is_seen = action.statement.is_empty() && seen.contains(&index);
                     action.trigger == Trigger::At(at_us) && !is_seen
@@ -167,13 +167,13 @@ impl Outcome {
         }
     }
 
-    /// The pause points that the user had seen before an intervention. One at its own instant must
+    /// The stops that the user had seen before an intervention. One at its own instant must
     /// keep the picture without it.
-    fn pause_points_before(&self, intervention: &Intervention) -> &[usize] {
+    fn stops_before(&self, intervention: &Intervention) -> &[usize] {
         match &self.suspension {
             Some(suspension) if suspension.precedes(intervention) => {
-                let reached = self.replay.run().pause_points();
-                &reached[..reached.len().min(suspension.pause_points.into())]
+                let reached = self.replay.run().scripted_stops();
+                &reached[..reached.len().min(suspension.scripted_stops.into())]
             }
             Some(_) | None => &[],
         }

@@ -10,7 +10,7 @@ fn run() -> SavedRun {
     let crash = Action::new(trigger, "crash leader", "It crashes.");
     SavedRun {
         config: vec![Setting { key: "servers".to_owned(), value: "5".to_owned() }],
-        script: vec![Action { pause_point: true, ..crash }],
+        script: vec![Action { scripted_stop: true, ..crash }],
         questions: vec!["Who wins?".to_owned()],
         expect: Some(Expect::Violates("Election Safety".to_owned())),
         interventions: vec![at(1), at(2)],

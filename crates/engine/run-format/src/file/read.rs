@@ -327,7 +327,7 @@ fn read_action(action: &Fields<'_>, extra: &[&'static str]) -> Result<Action, Fi
         trigger,
         statement: action.string("do")?.map(crate::normalize::one_line).unwrap_or_default(),
         caption: action.string("say")?.map(clean_text).unwrap_or_default(),
-        pause_point: read_pause(action)?,
+        scripted_stop: read_pause(action)?,
         question: action.string("ask")?.map(clean_text).unwrap_or_default(),
         solution: read_solution(action)?,
         presentation: read_presentation(action)?,
@@ -413,7 +413,7 @@ fn read_suspension(table: &Fields<'_>) -> Result<Suspension, FileError> {
     Ok(Suspension {
         at_us: table.duration("at")?.ok_or_else(|| table.missing("at"))?,
         nth: table.narrow_integer("nth")?.unwrap_or(0),
-        pause_points: table.narrow_integer("pauses")?.unwrap_or(0),
+        scripted_stops: table.narrow_integer("pauses")?.unwrap_or(0),
         kept_us: table.strings("keep")?.into_iter().map(time).collect::<Result<_, _>>()?,
     })
 }

@@ -69,7 +69,7 @@ fn write_run(run: &SavedRun, text: &mut String) -> fmt::Result {
     }
     if let Some(suspension) = &run.suspension {
         writeln!(text, "\n[suspension]\nat = \"{}\"", show_us(suspension.at_us))?;
-        writeln!(text, "nth = {}\npauses = {}", suspension.nth, suspension.pause_points)?;
+        writeln!(text, "nth = {}\npauses = {}", suspension.nth, suspension.scripted_stops)?;
         let kept: Vec<String> = suspension.kept_us.iter().map(|us| show_us(*us)).collect();
         write_list("keep", &kept, text)?;
     }
@@ -144,7 +144,7 @@ fn write_action(action: &Action, text: &mut String) -> fmt::Result {
     if action.solution.reveals {
         writeln!(text, "reveal = true")?;
     }
-    if action.pause_point {
+    if action.scripted_stop {
         writeln!(text, "beat = true")?;
     }
     match action.authorship {

@@ -13,18 +13,18 @@ use crate::check::ACTIONS_MAX;
 pub(super) struct StoredSuspension {
     at_us: u64,
     nth: u32,
-    pause_points: u16,
+    scripted_stops: u16,
     kept_us: BoundedVec<u64, ACTIONS_MAX>,
 }
 
 impl From<Suspension> for StoredSuspension {
-    fn from(Suspension { at_us, nth, pause_points, kept_us }: Suspension) -> Self {
-        Self { at_us, nth, pause_points, kept_us: BoundedVec(kept_us) }
+    fn from(Suspension { at_us, nth, scripted_stops, kept_us }: Suspension) -> Self {
+        Self { at_us, nth, scripted_stops, kept_us: BoundedVec(kept_us) }
     }
 }
 
 impl From<StoredSuspension> for Suspension {
-    fn from(StoredSuspension { at_us, nth, pause_points, kept_us }: StoredSuspension) -> Self {
-        Self { at_us, nth, pause_points, kept_us: kept_us.0 }
+    fn from(StoredSuspension { at_us, nth, scripted_stops, kept_us }: StoredSuspension) -> Self {
+        Self { at_us, nth, scripted_stops, kept_us: kept_us.0 }
     }
 }

@@ -18,7 +18,7 @@ pub(super) struct TeachingFields<'a> {
     source: &'a str,
     #[serde(borrow)]
     expect: Expected<'a>,
-    pause_points: BoundedVec<u16, ACTIONS_MAX>,
+    scripted_stops: BoundedVec<u16, ACTIONS_MAX>,
     /// The index and the question of each action that has one.
     #[serde(borrow)]
     action_questions: BoundedVec<(u16, &'a str), ACTIONS_MAX>,
@@ -35,8 +35,8 @@ impl<'a> TeachingFields<'a> {
     /// Excess questions are kept, so that decoding rejects the link.
     pub(super) fn of(run: &'a SavedRun) -> Self {
         let actions = || (0..=u16::MAX).zip(&run.script);
-        let pause_points =
-            actions().filter(|(_, action)| action.pause_point).map(|(index, _)| index);
+        let scripted_stops =
+            actions().filter(|(_, action)| action.scripted_stop).map(|(index, _)| index);
         let action_questions = actions().filter(|(_, action)| !action.question.is_empty());
         Self {
             questions: BoundedVec(run.questions.iter().map(String::as_str).collect()),
@@ -48,7 +48,7 @@ impl<'a> TeachingFields<'a> {
                     Expected::Violates(stored_invariant(invariant))
                 }
             },
-            pause_points: BoundedVec(pause_points.collect()),
+            scripted_stops: BoundedVec(scripted_stops.collect()),
             action_questions: BoundedVec(
                 action_questions.map(|(index, action)| (index, action.question.as_str())).collect(),
             ),
@@ -60,7 +60,7 @@ impl<'a> TeachingFields<'a> {
         self.questions.0.is_empty()
             && self.source.is_empty()
             && matches!(self.expect, Expected::Unspecified)
-            && self.pause_points.0.is_empty()
+            && self.scripted_stops.0.is_empty()
             && self.action_questions.0.is_empty()
     }
 
@@ -75,9 +75,9 @@ impl<'a> TeachingFields<'a> {
                 Some(Expect::Violates(standard_invariant(&collapse_spaces(invariant)).to_owned()))
             }
         };
-        for index in self.pause_points.0 {
+        for index in self.scripted_stops.0 {
             let action = action(run, index)?;
-            if std::mem::replace(&mut action.pause_point, true) {
+            if std::mem::replace(&mut action.scripted_stop, true) {
                 return Err(LinkError::Malformed);
             }
         }

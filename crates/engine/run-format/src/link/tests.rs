@@ -156,7 +156,7 @@ fn lecture() -> SavedRun {
     let question =
         Action { question: "Who wins?".to_owned(), ..Action::new(Trigger::At(5), "", "") };
     let crash =
-        Action { pause_point: true, ..Action::new(Trigger::At(6), "crash s1", "It crashes.") };
+        Action { scripted_stop: true, ..Action::new(Trigger::At(6), "crash s1", "It crashes.") };
     SavedRun {
         questions: vec!["Why two?".to_owned(), "Why three?".to_owned()],
         source: "Raft 5.2".to_owned(),
@@ -215,12 +215,11 @@ fn rejects_invalid_action_references() {
     assert_eq!(with(&[6, 0, 0, 0, 0]), Err(LinkError::Malformed), "six questions");
     assert!(body::from_bytes(Version::Extended, &bare).is_ok());
     let twice = |tail: &[u8]| {
-        let prefix = full
-            .strip_suffix(b"\x01\x01\x01\0\x09Who wins?")
-            .expect("one pause point, one question");
+        let prefix =
+            full.strip_suffix(b"\x01\x01\x01\0\x09Who wins?").expect("one stop, one question");
         body::from_bytes(Version::Extended, &[prefix, tail].concat())
     };
-    assert_eq!(twice(&[2, 1, 1, 0]), Err(LinkError::Malformed), "a duplicate pause point");
+    assert_eq!(twice(&[2, 1, 1, 0]), Err(LinkError::Malformed), "a duplicate stop");
     assert_eq!(twice(&[0, 2, 0, 1, b'a', 0, 1, b'b']), Err(LinkError::Malformed), "two questions");
 }
 
@@ -272,7 +271,7 @@ fn decoding_cleans_text() {
     run.title = " Leader\u{202e}\n\n crash\u{7}".to_owned();
     let trigger = Trigger::When("leader  elected".to_owned());
     let action = Action::new(trigger, " crash   leader ", "It\tcrashes.");
-    run.script = vec![Action { pause_point: true, ..action }];
+    run.script = vec![Action { scripted_stop: true, ..action }];
     run.source = " Raft\t5.4 ".to_owned();
     let run = decode(&encode(&run)).unwrap();
     assert_eq!((&*run.title, &*run.source), ("Leader crash", "Raft 5.4"));

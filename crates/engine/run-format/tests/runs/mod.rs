@@ -53,13 +53,13 @@ pub(super) fn scenario(count: usize) -> SavedRun {
     }
 }
 
-/// A [`scenario`] with questions, pause points and an expectation.
+/// A [`scenario`] with questions, stops and an expectation.
 pub(super) fn teaching_fields(count: usize) -> SavedRun {
     let mut run = scenario(count);
     run.questions = vec!["Who leads?".to_owned(), "Since when?".to_owned()];
     "Raft 5.4.2, figure 8".clone_into(&mut run.source);
     run.expect = Some(Expect::Violates("State Machine Safety".to_owned()));
-    run.script.iter_mut().step_by(3).for_each(|action| action.pause_point = true);
+    run.script.iter_mut().step_by(3).for_each(|action| action.scripted_stop = true);
     let question = "What becomes of it?".to_owned();
     run.script.insert(0, Action { question, ..Action::new(Trigger::At(0), "", "") });
     run

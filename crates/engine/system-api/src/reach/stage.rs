@@ -70,7 +70,7 @@ impl Stage {
     pub fn stop(&mut self, caption: &str) {
         self.tick();
         let mut action = Action::new(Trigger::At(self.now_us), "", caption);
-        action.pause_point = true;
+        action.scripted_stop = true;
         self.scenario.script.push(action);
         self.tick();
     }

@@ -56,7 +56,7 @@ impl<S: SystemUnderTest> Run<S> {
         };
         at.0 <= suspension.at_us
             && script.actions[*index].command.is_none()
-            && self.pause_points.len() < usize::from(suspension.pause_points)
+            && self.scripted_stops.len() < usize::from(suspension.scripted_stops)
     }
 
     pub(super) fn suspend(&mut self, script: &Script<S>, suspension: &Suspension) {

@@ -6,9 +6,9 @@
 /// A line for each numbered slide, in order: its built-in deck, its number and its id.
 const SLIDES: &str = include_str!("slide_numbers.txt");
 
-/// The times of the numbered pause points in microseconds, for each run whose pause points have
+/// The times of the numbered stops in microseconds, for each run whose scripted stops have
 /// changed since. A run is named by its scenario, or as `deck/id` if a built-in deck holds it.
-const PAUSE_POINTS: &[(&str, &[u64])] = &[
+const STOPS_US: &[(&str, &[u64])] = &[
     ("lease-read", &[198_000, 219_000, 229_000, 240_000, 250_000]),
     ("prepared-request", &[16_000, 49_000, 54_000, 106_000, 117_000, 149_000]),
 ];
@@ -27,7 +27,7 @@ fn slides(deck: &str) -> impl Iterator<Item = &'static str> {
     SLIDES.lines().filter_map(move |line| line.strip_prefix(deck)?.strip_prefix(' '))
 }
 
-/// The times of a run's numbered pause points. `None` if their numbers are still the same.
-pub(super) fn pause_points_us(run: &str) -> Option<&'static [u64]> {
-    PAUSE_POINTS.iter().find(|(name, _)| *name == run).map(|(_, times)| *times)
+/// The times of a run's numbered stops. `None` if their numbers are still the same.
+pub(super) fn stop_times_us(run: &str) -> Option<&'static [u64]> {
+    STOPS_US.iter().find(|(name, _)| *name == run).map(|(_, times)| *times)
 }

@@ -1,7 +1,7 @@
 //! The slides that have left the built-in decks.
 //!
-//! Invariant: a link to a slide keeps its run and its moment. So a slide whose run, start or pause
-//! points have to change gets a new id, and the old one moves to its deck's file in `retired/`.
+//! Invariant: a link to a slide keeps its run and its moment. So a slide whose run, start or
+//! stops have to change gets a new id, and the old one moves to its deck's file in `retired/`.
 //! There, a line `# before = "id"` above it names the current slide that it precedes. A link to it
 //! opens its deck with that slide put back.
 

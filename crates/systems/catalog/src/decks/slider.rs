@@ -98,7 +98,7 @@ impl SliderRuns {
         outcome::compare(&runs, &(self.start_us..self.end_us()), self.topic.as_ref())
     }
 
-    /// The runs with a value that the script was not written for. Their only pause point is at the
+    /// The runs with a value that the script was not written for. Their only stop is at the
     /// end, and states the outcome.
     pub fn replay(&self, index: usize, outcome: &Outcome) -> Runs {
         let mut runs = self.values[index].runs.clone();
@@ -111,7 +111,7 @@ impl SliderRuns {
             let end = Action::new(Trigger::At(outcome.end_us), "", &caption);
             // The outcome is about the whole picture.
             let presentation = Presentation { focus: Some(Vec::new()), hide: None };
-            runs.first.script.push(Action { pause_point: true, presentation, ..end });
+            runs.first.script.push(Action { scripted_stop: true, presentation, ..end });
         }
         runs
     }

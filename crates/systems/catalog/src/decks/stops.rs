@@ -1,4 +1,4 @@
-//! The stops of a slide: the pause points of its script, and what the page says about the faults
+//! The stops of a slide: those of its script, and what the page says about the faults
 //! that have suspended that script.
 //!
 //! The talk, the handout and the deck editor all find them with a [`Walk`] and number them with a
@@ -11,7 +11,7 @@ mod recording;
 
 use std::collections::BTreeSet;
 
-use playback::{NextPausePoint, Seek, Simulation, StopReason, generated_stop};
+use playback::{NextStop, Seek, Simulation, StopReason, generated_stop};
 use run_format::Action;
 use run_format::solution::reveal_point;
 use scene::Window;
@@ -76,15 +76,15 @@ impl Walk {
     /// Goes to the next stop, unless it is out of reach, as the goal of a task is.
     pub fn next_stop(&mut self) -> Option<Stop> {
         self.follow();
-        while matches!(self.first.next_pause_point(LOOKAHEAD_STEPS), NextPausePoint::At(_)) {
-            // Several pause points may follow one step.
+        while matches!(self.first.next_scripted_stop(LOOKAHEAD_STEPS), NextStop::At(_)) {
+            // Several stops may follow one step.
             let place = |run: &Simulation| (run.position().at_us, run.position().step, run.stops());
             let before = place(&self.first);
             let of_second = self.second.as_ref().and_then(|it| it.captions().upcoming_stop());
-            let reason = seek(&mut self.first, Seek::NextPausePoint);
+            let reason = seek(&mut self.first, Seek::NextStop);
             self.follow();
             let frame = self.frame();
-            if !matches!(reason, StopReason::PausePoint | StopReason::Violation)
+            if !matches!(reason, StopReason::ScriptedStop | StopReason::Violation)
                 || place(&self.first) == before
             {
                 return None;
@@ -98,11 +98,11 @@ impl Walk {
         None
     }
 
-    /// After the last stop, the indices of the pause points that were not reached, but can be in a
+    /// After the last stop, the indices of the scripted stops that were not reached, but can be in a
     /// talk.
     pub fn unreached(&self) -> Vec<usize> {
         let is_unreached = |index: &usize| !self.has_suspension && !self.visited.contains(index);
-        pause_points(&self.script).filter(is_unreached).collect()
+        scripted_stops(&self.script).filter(is_unreached).collect()
     }
 
     /// After the last stop, whether a suspension has left out the answer to this question. The
@@ -133,8 +133,8 @@ impl Walk {
             StopKind::Generated => return Some(generated(at_us, &frame.narration)),
             StopKind::Attempt | StopKind::Compared => return None,
         };
-        let earlier = pause_points(&self.first.script().actions()[..here]).count();
-        let index = pause_points(&self.script).nth(earlier)?;
+        let earlier = scripted_stops(&self.first.script().actions()[..here]).count();
+        let index = scripted_stops(&self.script).nth(earlier)?;
         self.visited.insert(index);
         let caption = self.script[index].shown_caption(self.first.names());
         let action = Action { caption, ..self.script[index].clone() };
@@ -142,9 +142,9 @@ impl Walk {
     }
 }
 
-/// The indices of the pause points of a script.
-fn pause_points(script: &[Action]) -> impl Iterator<Item = usize> {
-    (0..script.len()).filter(|index| script[*index].is_pause_point())
+/// The indices of the stops of a script.
+fn scripted_stops(script: &[Action]) -> impl Iterator<Item = usize> {
+    (0..script.len()).filter(|index| script[*index].is_stop())
 }
 
 fn generated(at_us: u64, narration: &Narration) -> Stop {

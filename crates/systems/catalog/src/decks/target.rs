@@ -1,12 +1,12 @@
 //! The place in a deck that a link names: `&slide=log-repair&pause=3`.
 
-use playback::{NextPausePoint, Seek, Simulation, StopReason};
+use playback::{NextStop, Seek, Simulation, StopReason};
 use run_format::deck::link::parameter;
 use run_format::deck::{Content, Deck};
 use scene::Window;
 
 use super::dry_run::{LOOKAHEAD_STEPS, seek};
-use super::{built_in, numbered, pause_points_reached, seek_pause_point, seek_time};
+use super::{built_in, numbered, scripted_stops_reached, seek_scripted_stop, seek_time};
 use crate::links::Changes;
 
 /// A place in a deck as a link names it. The deck may not have it.
@@ -16,8 +16,8 @@ pub struct Place {
     built_in: Option<&'static str>,
     /// The id or the number of the slide.
     slide: Option<String>,
-    pause_point: usize,
-    /// The number of a stop on the slide's counter. It takes the place of the pause point.
+    scripted_stop: usize,
+    /// The number of a stop on the slide's counter. It takes the place of the scripted stop.
     pub stop: Option<usize>,
     /// The value of the slide's slider.
     pub value: Option<String>,
@@ -33,7 +33,7 @@ impl Place {
         Self {
             built_in: parameter(link, "deck").and_then(built_in).map(|it| it.name),
             slide: parameter(link, "slide").filter(|it| !it.is_empty()).map(str::to_owned),
-            pause_point: number("pause").filter(|_| stop.is_none()).unwrap_or(0),
+            scripted_stop: number("pause").filter(|_| stop.is_none()).unwrap_or(0),
             stop,
             value: parameter(link, "value").map(str::to_owned),
             changes: Changes::parse(link),
@@ -79,32 +79,35 @@ pub struct Target {
 /// A moment in the run of a slide.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Moment {
-    /// The pause point of this number, or the start for 0.
-    PausePoint(usize),
-    /// A time at which the run has or once had a pause point.
+    /// The stop of this number, or the start for 0.
+    ScriptedStop(usize),
+    /// A time at which the run has or once had a stop.
     Time {
         /// The time, in microseconds.
         at_us: u64,
-        /// Which of the pause points at that time, counted from 1.
+        /// Which of the stops at that time, counted from 1.
         nth: usize,
     },
 }
 
 impl Default for Moment {
     fn default() -> Self {
-        Self::PausePoint(0)
+        Self::ScriptedStop(0)
     }
 }
 
 impl Target {
     /// Finds a place in a deck. The error is a message for the user.
     pub fn find(deck: &Deck, place: &Place) -> Result<Self, String> {
-        let pause_point = place.pause_point;
+        let scripted_stop = place.scripted_stop;
         let Some(slide) = &place.slide else {
             return Ok(Self::default());
         };
         let Ok(number) = slide.parse::<usize>() else {
-            return Ok(Self { slide: find(deck, slide)?, moment: Moment::PausePoint(pause_point) });
+            return Ok(Self {
+                slide: find(deck, slide)?,
+                moment: Moment::ScriptedStop(scripted_stop),
+            });
         };
         let name = place.built_in;
         let (slide, run) = match name.and_then(|it| Some((it, numbered::slide_id(it, number)?))) {
@@ -115,11 +118,10 @@ impl Target {
             Some(Content::Scenario(it)) => crate::scenario(&it.name).map(|it| it.slug),
             _ => run.as_deref(),
         };
-        let times = run.and_then(numbered::pause_points_us).unwrap_or_default();
-        let passed = &times[..pause_point.min(times.len())];
-        let moment = passed.last().map_or(Moment::PausePoint(pause_point), |&at_us| Moment::Time {
-            at_us,
-            nth: passed.iter().filter(|it| **it == at_us).count(),
+        let times = run.and_then(numbered::stop_times_us).unwrap_or_default();
+        let passed = &times[..scripted_stop.min(times.len())];
+        let moment = passed.last().map_or(Moment::ScriptedStop(scripted_stop), |&at_us| {
+            Moment::Time { at_us, nth: passed.iter().filter(|it| **it == at_us).count() }
         });
         Ok(Self { slide, moment })
     }
@@ -134,17 +136,18 @@ impl Moment {
     /// Seeks forward to this moment.
     pub fn seek(self, sim: &mut Simulation) {
         let (at_us, mut left) = match self {
-            Self::PausePoint(number) => return seek_pause_point(sim, number),
+            Self::ScriptedStop(number) => return seek_scripted_stop(sim, number),
             Self::Time { at_us, nth } => (at_us, nth),
         };
-        let reached = |sim: &mut Simulation| pause_points_reached(&sim.frame(Window::default())).0;
+        let reached =
+            |sim: &mut Simulation| scripted_stops_reached(&sim.frame(Window::default())).0;
         while 0 < left
-            && let NextPausePoint::At(next_us) = sim.next_pause_point(LOOKAHEAD_STEPS)
+            && let NextStop::At(next_us) = sim.next_scripted_stop(LOOKAHEAD_STEPS)
             && next_us <= at_us
         {
             let before = reached(sim);
-            let stop = seek(sim, Seek::NextPausePoint);
-            if !matches!(stop, StopReason::PausePoint | StopReason::Violation) {
+            let stop = seek(sim, Seek::NextStop);
+            if !matches!(stop, StopReason::ScriptedStop | StopReason::Violation) {
                 break;
             }
             if next_us == at_us {

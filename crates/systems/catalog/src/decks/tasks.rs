@@ -4,7 +4,7 @@ use playback::{Seek, Simulation, TargetEvent};
 use run_format::{Action, SavedRun};
 use view_model::{Task, TaskState};
 
-use super::dry_run::{seek, seek_pause_point, seek_time};
+use super::dry_run::{seek, seek_scripted_stop, seek_time};
 
 /// Commands, each with its delay from the start of the task, in microseconds.
 pub type Attempt = &'static [(u64, &'static str)];
@@ -50,8 +50,8 @@ pub fn solution(run: &SavedRun) -> Option<Attempt> {
 pub fn attempt(simulation: &mut Simulation, commands: Attempt) -> Option<Task> {
     let script = simulation.script().actions();
     let index = script.iter().position(Action::is_task)?;
-    let number = script[..=index].iter().filter(|action| action.is_pause_point()).count();
-    seek_pause_point(simulation, number);
+    let number = script[..=index].iter().filter(|action| action.is_stop()).count();
+    seek_scripted_stop(simulation, number);
     let start_us = simulation.position().at_us;
     for (delay_us, command) in commands {
         seek_time(simulation, start_us + delay_us);

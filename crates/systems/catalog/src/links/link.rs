@@ -84,7 +84,7 @@ pub struct LinkedScenario {
     /// Its name or title, which may be unknown.
     pub(super) name: String,
     changes: Option<Result<Changes, String>>,
-    /// The number of the pause point at which it opens, counted from 1.
+    /// The number of the stop at which it opens, counted from 1.
     pub stop: Option<usize>,
 }
 
@@ -219,7 +219,7 @@ impl LinkedScenario {
         let runs = self.runs()?;
         let Some(number) = self.stop else { return Ok(runs) };
         let mut simulation = crate::open(&runs.first)?;
-        decks::seek_pause_point(&mut simulation, number);
+        decks::seek_scripted_stop(&mut simulation, number);
         Ok(Runs { first: simulation.save(OpensAt::Playhead), ..runs })
     }
 }

@@ -16,7 +16,7 @@ pub struct LinkOptions {
     pub main_view: Option<ThumbnailView>,
     /// Whether the sequence diagram is shown.
     pub arrangement: Option<Arrangement>,
-    /// Whether playback stops at pause points.
+    /// Whether playback waits at stops.
     pub pauses: bool,
     /// Whether the page is in the lecture view.
     pub lecture: bool,

@@ -97,7 +97,7 @@ fn verdicts_are_worded_for_students() {
         lines.push(format!("{settings}\n{} {}", found.headline(given), found.detail()));
         if let Verdict::Possible { scenario, .. } = found {
             replay(&scenario);
-            let stops = scenario.script.iter().filter(|action| action.pause_point);
+            let stops = scenario.script.iter().filter(|action| action.scripted_stop);
             lines.extend(stops.skip(1).map(|action| format!("- {}", action.caption)));
         }
         lines.push(String::new());

@@ -11,9 +11,9 @@ mod truth;
 
 use std::rc::Rc;
 
-use playback::{NextPausePoint, OpensAt, RunEdit, Seek, StopReason};
+use playback::{NextStop, OpensAt, RunEdit, Seek, StopReason};
 use run_format::{SavedRun, file, link};
-use synod_catalog::decks::{Place, SlideRun, seek_pause_point};
+use synod_catalog::decks::{Place, SlideRun, seek_scripted_stop};
 use view_model::{ActionStatus, Outcome};
 
 use crate::harness::{Sim, course, scenario};
@@ -34,9 +34,9 @@ struct Stop {
 }
 
 impl Sim {
-    fn at_pause_point(run: &SavedRun, number: usize) -> Self {
+    fn at_scripted_stop(run: &SavedRun, number: usize) -> Self {
         let mut sim = Self::open(run);
-        seek_pause_point(&mut sim.0, number);
+        seek_scripted_stop(&mut sim.0, number);
         sim
     }
 
@@ -55,9 +55,7 @@ impl Sim {
     }
 
     fn time_to_next_stop(&self) -> u64 {
-        let NextPausePoint::At(at_us) = self.0.next_pause_point(20_000) else {
-            panic!("none is left")
-        };
+        let NextStop::At(at_us) = self.0.next_scripted_stop(20_000) else { panic!("none is left") };
         at_us - self.now()
     }
 
@@ -71,7 +69,7 @@ impl Sim {
             caption: narration.headline.into(),
             detail: narration.detail.into(),
             is_scripted: frame.narration.kind == view_model::NarrationKind::Script
-                || frame.pause_point.is_some(),
+                || frame.scripted_stop.is_some(),
             has_spotlight: !frame.scene.spotlight.is_empty(),
         }
     }
@@ -80,9 +78,9 @@ impl Sim {
     fn page_down(&mut self) -> Vec<Stop> {
         let mut stops = vec![self.stop()];
         while stops.len() <= 2 * STOPS_MAX
-            && matches!(self.0.next_pause_point(20_000), NextPausePoint::At(_))
+            && matches!(self.0.next_scripted_stop(20_000), NextStop::At(_))
         {
-            self.0.seek(Seek::NextPausePoint, u32::MAX);
+            self.0.seek(Seek::NextStop, u32::MAX);
             stops.push(self.stop());
         }
         stops
@@ -100,7 +98,7 @@ pub(crate) fn slide(deck: &str, id: &str, stop: usize) -> Sim {
 
 /// The introduction to Raft, in which the leader crashes during the first write.
 fn crashed_leader() -> Sim {
-    let mut sim = Sim::at_pause_point(&scenario("introduction"), 9);
+    let mut sim = Sim::at_scripted_stop(&scenario("introduction"), 9);
     sim.what_if("crash leader");
     sim
 }
@@ -122,11 +120,11 @@ fn narration_survives_link_and_file() {
 
 #[test]
 fn page_up_retraces_stops() {
-    let scripted = Sim::at_pause_point(&scenario("introduction"), 9).stop();
+    let scripted = Sim::at_scripted_stop(&scenario("introduction"), 9).stop();
     let mut sim = crashed_leader();
     let stops = sim.page_down();
     for stop in stops.iter().rev().skip(1).chain([&scripted]) {
-        sim.seek(Seek::PreviousPausePoint);
+        sim.seek(Seek::PreviousStop);
         assert_eq!(sim.stop(), *stop);
     }
     assert_eq!(sim.page_down()[1..], stops);
@@ -136,9 +134,9 @@ fn page_up_retraces_stops() {
 #[ignore = "slow: replays runs to test their causes"]
 fn undo_resumes_script_and_redo_suspends_it() {
     let run = scenario("introduction");
-    let pause_points = 1..=run.script.iter().filter(|it| it.is_pause_point()).count();
-    for number in test_tier::share(pause_points, 5, 0) {
-        let mut sim = Sim::at_pause_point(&run, number);
+    let scripted_stops = 1..=run.script.iter().filter(|it| it.is_stop()).count();
+    for number in test_tier::share(scripted_stops, 5, 0) {
+        let mut sim = Sim::at_scripted_stop(&run, number);
         let scripted = sim.stop();
         sim.what_if("isolate s2");
         let stops = sim.page_down();
@@ -162,7 +160,7 @@ fn only_faults_and_writes_suspend() {
         ("first-lock", "c1 GET lock", "c1 DEL lock"),
         ("stale-cache", "c1 request", "i3 fail"),
     ] {
-        let mut sim = Sim::at_pause_point(&scenario(slug), 1);
+        let mut sim = Sim::at_scripted_stop(&scenario(slug), 1);
         sim.what_if(read);
         sim.intervene("loss 1");
         assert_eq!(sim.frame().what_if, None, "{slug}");
@@ -173,7 +171,7 @@ fn only_faults_and_writes_suspend() {
 
 #[test]
 fn suspended_script_still_sends_its_requests() {
-    let mut sim = Sim::at_pause_point(&scenario("one-phase"), 1);
+    let mut sim = Sim::at_scripted_stop(&scenario("one-phase"), 1);
     sim.what_if("crash s1");
     sim.page_down();
     let script = sim.frame().script;
@@ -187,14 +185,14 @@ fn fault_before_task_keeps_it() {
     let mut sim = Sim::open(&scenario("task-leader-returns"));
     sim.run_for(1_000);
     sim.what_if("crash s1");
-    sim.seek(Seek::NextPausePoint);
+    sim.seek(Seek::NextStop);
     assert!(sim.0.script().task().is_some());
 }
 
 #[test]
 #[ignore = "slow: replays runs to test their causes"]
 fn task_is_narrated_until_solved() {
-    let mut sim = Sim::at_pause_point(&scenario("task-leader-returns"), 1);
+    let mut sim = Sim::at_scripted_stop(&scenario("task-leader-returns"), 1);
     sim.what_if("crash leader");
     let stops = sim.page_down();
     assert!(stops.iter().any(|it| it.caption.contains("is the leader")), "{stops:?}");

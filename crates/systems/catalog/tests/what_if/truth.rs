@@ -129,7 +129,7 @@ fn try_random_faults(deck: &BuiltIn, seed: u64) -> Option<String> {
     let slides = deck.deck().slides;
     let live = slides.iter().filter_map(|slide| {
         let run = Runs::of(slide).unwrap()?.first;
-        let stops = run.script.iter().filter(|action| action.is_pause_point()).count();
+        let stops = run.script.iter().filter(|action| action.is_stop()).count();
         let is_live = run.clock == ClockMode::Running && !run.script.iter().any(Action::is_task);
         (is_live && 0 < stops).then_some((slide.id.as_str(), stops))
     });
@@ -139,7 +139,7 @@ fn try_random_faults(deck: &BuiltIn, seed: u64) -> Option<String> {
     let mut faults = Vec::new();
     for round in 0..rng.pick(&[1, 2, 3]).unwrap() {
         if 0 < round && rng.permille(500) {
-            sim.0.seek(Seek::NextPausePoint, u32::MAX);
+            sim.0.seek(Seek::NextStop, u32::MAX);
         }
         faults.push(sim.random_fault(rng));
         sim.what_if(&faults[round]);
@@ -188,7 +188,7 @@ fn earlier_outage_does_not_hide_the_diagnosis() {
     let mut sim = slide("outages", "switch", 7);
     sim.what_if("heal s1");
     sim.what_if("power s3");
-    sim.0.seek(Seek::NextPausePoint, u32::MAX);
+    sim.0.seek(Seek::NextStop, u32::MAX);
     assert_eq!(
         sim.outcome_of(&["pause s1"]).text().to_string(),
         "Nobody led for 372 ms. Then database B took over. No quorum: 1 of 3 servers is up and not paused."

@@ -170,7 +170,7 @@ impl Player {
         let mut failure = self.failure_here(explanation);
         let caption: String = failure.explanation.chars().take(TEXT_MAX).collect();
         let action = Action::new(Trigger::At(failure.at_us), "", caption.trim_end());
-        failure.run.script.push(Action { pause_point: true, ..action });
+        failure.run.script.push(Action { scripted_stop: true, ..action });
         FAILED_CHECK.clone_into(&mut failure.run.source);
         failure
     }

@@ -8,7 +8,7 @@ use crate::exercise::setting;
 use crate::random::variation::{DEFAULT_SERVERS, SERVERS_KEY};
 use crate::{Check, Misstep, search, transport};
 
-/// The `source` of a run whose last pause point says why a check has failed, as no invariant does.
+/// The `source` of a run whose last stop says why a check has failed, as no invariant does.
 pub const FAILED_CHECK: &str = "Failed check";
 
 /// The state of all checks of a step.

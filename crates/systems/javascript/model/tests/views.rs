@@ -193,13 +193,13 @@ fn every_offered_fault_can_be_played() {
 #[ignore = "slow: plays runs in JavaScript"]
 fn what_if_narrates_the_next_election() {
     let mut lesson = with_commands(run(RAFT, Workload::Election, &[]), &[(2_000, "crash s2")]);
-    lesson.script[0].pause_point = true;
+    lesson.script[0].scripted_stop = true;
     let mut sim = played(&lesson, 500);
     sim.what_if("crash leader").unwrap();
     sim.plan_consequences(u32::MAX);
     let mut narration = Vec::new();
     for _ in 0..frame(&mut sim).what_if.unwrap().count.unwrap() {
-        sim.seek(Seek::NextPausePoint, u32::MAX);
+        sim.seek(Seek::NextStop, u32::MAX);
         narration.push(sim.captions().narration().headline.to_string());
     }
     assert!(narration.iter().any(|it| it.contains("is the leader")), "{narration:#?}");
@@ -308,7 +308,7 @@ fn say_marks_key_note() {
         sim.plan_consequences(u32::MAX);
         for _ in 0..5 {
             if sim.outcome().is_none() {
-                sim.seek(Seek::NextPausePoint, u32::MAX);
+                sim.seek(Seek::NextStop, u32::MAX);
             }
         }
         let notes = sim.outcome().unwrap().findings.iter().filter_map(view_model::Finding::note);

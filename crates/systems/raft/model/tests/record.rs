@@ -5,7 +5,7 @@ use run_format::{Expect, SavedRun, Trigger, file, link};
 use synod_raft_model::SCENARIOS;
 use view_model::{ActionStatus, InvariantState};
 
-use crate::common::{frame_of, next_pause_point, open, seek};
+use crate::common::{frame_of, next_scripted_stop, open, seek};
 
 fn seeded_run(seed: u64) -> SavedRun {
     SavedRun { seed, ..SavedRun::new("raft") }
@@ -48,14 +48,14 @@ fn recording_replays_with_same_digest() {
 
 #[test]
 #[ignore = "slow: plays long or many runs"]
-fn records_interventions_at_pause_points() {
+fn records_interventions_at_stops() {
     for scenario in SCENARIOS {
         let run = file::read(scenario.toml).expect("the file is valid");
-        let pause_points = run.script.iter().filter(|action| action.is_pause_point()).count();
-        for pause_point in 1..=pause_points {
+        let scripted_stops = run.script.iter().filter(|action| action.is_stop()).count();
+        for scripted_stop in 1..=scripted_stops {
             let mut sim = open(&run);
             // An exercise does not advance until the user acts.
-            if !(0..pause_point).all(|_| next_pause_point(&mut sim)) {
+            if !(0..scripted_stop).all(|_| next_scripted_stop(&mut sim)) {
                 continue;
             }
             sim.intervene("loss 7").expect("the command is valid");
@@ -64,11 +64,11 @@ fn records_interventions_at_pause_points() {
             let recorded =
                 RecordedScenario::of(sim.timeline()).expect("the run is short enough to record");
             let slug = scenario.slug;
-            assert_eq!(recorded.warning, None, "{slug}, pause point {pause_point}");
+            assert_eq!(recorded.warning, None, "{slug}, stop {scripted_stop}");
             let mut replayed = open(&recorded.run);
             seek(&mut replayed, run.until_us);
             let digest = sim.position().digest;
-            assert_eq!(replayed.position().digest, digest, "{slug}, pause point {pause_point}");
+            assert_eq!(replayed.position().digest, digest, "{slug}, stop {scripted_stop}");
         }
     }
 }

@@ -228,7 +228,7 @@ fn seek_stops_early_at_a_question() {
     };
     let (stop, crashed) = seek(0);
     assert!(stop == StopReason::Reached && crashed < 3 * SECOND);
-    assert_eq!(seek(2), (StopReason::PausePoint, 3 * SECOND));
+    assert_eq!(seek(2), (StopReason::ScriptedStop, 3 * SECOND));
     let (stop, reached_us) = seek(2);
     assert!(stop == StopReason::Reached && (4 * SECOND..5 * SECOND).contains(&reached_us));
 }

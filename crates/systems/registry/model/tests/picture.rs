@@ -1,6 +1,6 @@
 //! How nodes and the chart are rendered, and the figures that the scenarios quote.
 
-use playback::{AtPausePoints, Pace};
+use playback::{AtStops, Pace};
 use scene::Panel;
 
 use crate::deployment::BACKENDS;
@@ -85,7 +85,7 @@ fn auto_speed_fast_forwards_through_ttl() {
     let (mut pace, mut now_ms) = (Pace::new(simulation, 0.0, Pace::STEPS_AHEAD), 0.0);
     while simulation.position().at_us < 49_000_000 {
         now_ms += 16.0;
-        pace.advance(simulation, None, (now_ms, 16.0), AtPausePoints::Continue, &mut || true);
+        pace.advance(simulation, None, (now_ms, 16.0), AtStops::Continue, &mut || true);
     }
     assert!(now_ms < 7_000.0, "22 simulated seconds take {now_ms} ms");
 }

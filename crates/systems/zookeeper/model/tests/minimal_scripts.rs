@@ -142,7 +142,7 @@ fn play(run: &SavedRun) -> (Option<String>, usize) {
     let mut simulation = Simulation::open(ENTRY.system, run).expect("the run is valid");
     let stop = loop {
         match simulation.seek(Seek::To(run.until_us), 1_000_000).stop {
-            StopReason::StepLimit | StopReason::PausePoint => {}
+            StopReason::StepLimit | StopReason::ScriptedStop => {}
             stop @ (StopReason::Violation
             | StopReason::Reached
             | StopReason::Idle

@@ -123,7 +123,7 @@ struct Seen {
 
 impl Seen {
     fn at_playhead(player: &mut SlidePlayer, slide: &Slide) -> Self {
-        let action = player.walk.frame().pause_point;
+        let action = player.walk.frame().scripted_stop;
         let script = player.walk.first.script().actions();
         let question = action.and_then(|here| last_question(script, here));
         let answered = question.filter(|question| reveal_point(script, *question) == action);
@@ -180,9 +180,9 @@ impl Steps {
         let open = || SlidePlayer::open(slide).expect("every built-in scenario opens");
         let mut all = Self::default();
         let mut stops = open().draw_stops(0, |player| Seen::at_playhead(player, slide));
-        // The link of a scenario can name only a pause point.
+        // The link of a scenario can name only a stop.
         stops.retain(|stop| stop.stop.index.is_some());
-        if !first.is_some_and(Action::is_pause_point) {
+        if !first.is_some_and(Action::is_stop) {
             let mut player = open();
             let run = player.runs.first.clone();
             decks::seek_first_caption(player.simulation(), &run);
@@ -207,7 +207,7 @@ impl Steps {
                 ..Step::default()
             });
         }
-        all.add_stops(stops, link, |stop| stop.pause_points);
+        all.add_stops(stops, link, |stop| stop.scripted_stops);
         all
     }
 
@@ -222,7 +222,7 @@ impl Steps {
             let place = Step {
                 link: format!("{link}&stop={}", number(&drawn)),
                 stop: Some(number(&drawn)),
-                pause: drawn.stop.index.map(|_| drawn.pause_points),
+                pause: drawn.stop.index.map(|_| drawn.scripted_stops),
                 progress: Some((drawn.number, drawn.count)),
                 moment: self.moments.len(),
                 button: "Continue",

@@ -285,7 +285,7 @@ fn outcome_has_its_strip() {
     let command = "crash leader".to_owned();
     run.interventions.push(run_format::Intervention { at_us, nth: 0, command });
     run.suspension =
-        Some(run_format::Suspension { at_us, nth: 0, pause_points: 0, kept_us: Vec::new() });
+        Some(run_format::Suspension { at_us, nth: 0, scripted_stops: 0, kept_us: Vec::new() });
     let slides = vec![Content::Run(Box::new((run, None))).into()];
     let builder = build(&deck::write(&Deck { slides, ..Deck::default() }), SITE);
     let documents = |page: &Page| page.images[0].svg.matches("<svg ").count();

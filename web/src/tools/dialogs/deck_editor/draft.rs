@@ -227,7 +227,7 @@ impl<S: Store> DeckDraft<S> {
         };
         script[position].authorship = Authorship::Own;
         if part == SolutionField::AnswerAt {
-            // Each tile after that of the question is the next of its pause points.
+            // Each tile after that of the question is the next of its stops.
             let distance = text.parse::<usize>().ok().and_then(|later| later.checked_sub(tile + 1));
             let stop = distance.and_then(|distance| answer_points(script, position).nth(distance));
             copy.stops[index].place_answer(script, position, stop.ok_or("there is no such stop")?);

@@ -89,7 +89,7 @@ impl<S: Store> DeckDraft<S> {
         session.finish_seek(fx);
         session.finish_planning(fx);
         if session.runs.stops().progress().here.is_none() {
-            session.seek(Seek::NextPausePoint, fx);
+            session.seek(Seek::NextStop, fx);
         }
     }
 
@@ -288,7 +288,7 @@ impl<S: Store> DeckDraft<S> {
 /// Goes on to the stop that has this number in the run.
 fn seek_stop(number: usize, session: &mut Session, fx: &mut Effects) {
     for _ in session.runs.stops().progress().reached..number {
-        session.seek(Seek::NextPausePoint, fx);
+        session.seek(Seek::NextStop, fx);
         session.finish_seek(fx);
     }
 }

@@ -12,7 +12,7 @@ use super::stop_row::StopRow;
 use crate::test_support::{MemoryStore, install_engine, last_notice, workspace};
 use crate::tools::dialogs::editor::EditorState;
 use crate::ui::effect::Effects;
-use crate::ui::intent::{Edit, Field, NewPausePoint, RunAction, ViewAction};
+use crate::ui::intent::{Edit, Field, NewStop, RunAction, ViewAction};
 use crate::workspace::{Destination, HistoryEntry, Restart, SlideStatus, Workspace};
 
 /// A tab of the browser, without a dialog.
@@ -70,7 +70,7 @@ impl Tab {
 
     fn pause(&mut self, at_ms: u64, caption: &str) {
         self.seek(at_ms);
-        let pause = NewPausePoint { caption: caption.to_owned(), ..NewPausePoint::default() };
+        let pause = NewStop { caption: caption.to_owned(), ..NewStop::default() };
         assert!(pause.add_to(&mut self.page.session, &mut self.fx));
         self.sync();
     }

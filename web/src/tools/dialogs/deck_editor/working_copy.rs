@@ -104,7 +104,7 @@ impl WorkingCopy {
         let edits = &self.stops[index];
         let is_open = |(position, action): &(usize, &Action)| {
             action.authorship == Authorship::Unchecked
-                && action.is_pause_point()
+                && action.is_stop()
                 && edits.text(*position).is_none()
                 && !edits.is_dropped(*position)
         };
@@ -162,7 +162,7 @@ impl StopEdits {
     pub(super) fn place_answer(&mut self, script: &mut [Action], question: usize, stop: usize) {
         for index in answer_points(script, question).collect::<Vec<_>>() {
             let action = &mut script[index];
-            let has_only_answer = action.caption.is_empty() && !action.pause_point;
+            let has_only_answer = action.caption.is_empty() && !action.scripted_stop;
             if index == stop {
                 action.solution.reveals = true;
                 self.dropped.remove(&index);

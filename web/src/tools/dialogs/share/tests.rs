@@ -1,7 +1,7 @@
 //! Shares from every kind of screen, and opens each link in a fresh workspace.
 
 use catalog::decks::SlideRun;
-use catalog::decks::pause_points_reached;
+use catalog::decks::scripted_stops_reached;
 use catalog::links::{Link, LinkContent};
 use playback::Seek;
 use run_format::deck::Content;
@@ -83,7 +83,7 @@ fn screen(page: &Workspace) -> Screen {
     let stop = panes.first().map(|pane| {
         let consequence = pane.data.frame.what_if.filter(|what_if| what_if.is_at_stop);
         let consequence = consequence.map(|what_if| what_if.reached);
-        (pause_points_reached(&pane.data.frame).0, pane.data.frame.pause_point, consequence)
+        (scripted_stops_reached(&pane.data.frame).0, pane.data.frame.scripted_stop, consequence)
     });
     Screen {
         slide: page.deck.as_ref().map(|deck| (deck.title().to_owned(), deck.index)),
@@ -114,7 +114,7 @@ enum Act {
 fn perform(act: Act, page: &mut Workspace, rng: &mut Rng) {
     let fx = &mut Effects::default();
     match act {
-        Act::NextStop => page.session.seek(Seek::NextPausePoint, fx),
+        Act::NextStop => page.session.seek(Seek::NextStop, fx),
         Act::Play => {
             page.session.seek(Seek::To(page.session.at_us() + 1 + rng.below(40_000)), fx);
         }
@@ -246,7 +246,7 @@ action = [{ at = "1ms", say = "One", beat = true }, { at = "2ms", say = "Two", b
     perform(Act::NextStop, &mut page, rng);
     perform(Act::NextStop, &mut page, rng);
     let (link, expected) = (copied(&mut share(&mut page, [])), screen(&page));
-    assert_eq!(page.stops().pause_points_passed(), 2);
+    assert_eq!(page.stops().scripted_stops_passed(), 2);
     assert!(link.ends_with("&stop=2"), "as in the links of a slide file: {link}");
     // Consent is kept for each thread.
     let recipient = std::thread::spawn(move || screen(&open(&link)));
@@ -261,7 +261,7 @@ fn scenario_and_exercise_are_shared_by_name() {
         ("#scenario=election", &[Reload], "#scenario=election"),
         ("#scenario=election", &[NextStop], "#scenario=election&stop=2"),
         ("#scenario=election", &[Play], "#scenario=election&then=*"),
-        // The next pause point follows the same step.
+        // The next stop follows the same step.
         ("#scenario=minority-leader", &[NextStop; 3], "#scenario=minority-leader&stop=4"),
         ("#scenario=election", &[NextStop, Crash, Outcome], "#scenario=election&then=*"),
         ("#scenario=slow-disk", &[Step], "#scenario=slow-disk&stop=1"),

@@ -69,6 +69,6 @@ impl<S: Store> State<S> {
 fn failed_step(pane: &Pane) -> Option<u64> {
     let frame = &pane.data.frame;
     let is_verdict = pane.run.saved.source == FAILED_CHECK
-        && frame.pause_point.is_some_and(|at| at + 1 == frame.script.len());
+        && frame.scripted_stop.is_some_and(|at| at + 1 == frame.script.len());
     frame.violation.as_ref().map(|it| it.step).or(is_verdict.then_some(frame.position.step))
 }

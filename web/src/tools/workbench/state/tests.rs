@@ -407,7 +407,7 @@ fn replayed_failure_fixes_no_setting() {
 fn edit_drops_verdict_of_failed_check() {
     let mut tab = Tab::new(&MemoryStore::default());
     let verdict = run_format::Action::new(run_format::Trigger::At(1_000), "", "It failed.");
-    let script = vec![run_format::Action { pause_point: true, ..verdict }];
+    let script = vec![run_format::Action { scripted_stop: true, ..verdict }];
     let run =
         SavedRun { script, source: catalog::exercises::FAILED_CHECK.to_owned(), ..tab.saved() };
     tab.workspace.open_link(&Link::parse(&link::encode(&run)), &mut tab.fx).unwrap();

@@ -39,7 +39,7 @@ impl Talk {
         let arrived = Progress::At { reached: reached + 1, count };
         assert_eq!(self.0.paging().navigation().progress, arrived, "{context}");
         let stops = self.0.stops();
-        let action = &stops.script().actions()[stops.pause_point().expect(&context)];
+        let action = &stops.script().actions()[stops.scripted_stop().expect(&context)];
         let text = action.shown_caption(stops.run().simulation.names()) + &action.question;
         assert!(self.screen().caption.contains(&text), "{context}: {:?}", self.screen());
     }
@@ -64,7 +64,7 @@ impl Talk {
 
 #[test]
 fn violation_on_the_way_halts_nothing() {
-    for action in [PlaybackAction::NextPausePoint, PlaybackAction::PlayPause] {
+    for action in [PlaybackAction::NextStop, PlaybackAction::PlayPause] {
         let mut talk = Talk::open("#deck=consensus&slide=split-brain&stop=3");
         talk.present_slide(action, "split-brain");
         assert!(talk.0.stops().frame().violation.is_some());
@@ -79,7 +79,7 @@ fn violation_halts_after_a_change() {
     while talk.0.stops().frame().violation.is_none() {
         talk.tick();
         if !talk.0.session.is_busy() && talk.0.stops().frame().violation.is_none() {
-            talk.press(PlaybackAction::NextPausePoint);
+            talk.press(PlaybackAction::NextStop);
         }
     }
     assert!(!talk.0.session.player.is_playing());
@@ -106,7 +106,7 @@ fn present_every_deck() {
         let mut talk = Talk::open(&format!("#deck={}", lesson.name));
         for (index, id) in lesson.deck().ids().iter().enumerate() {
             talk.act(|page, fx| page.go_to_slide(index, fx));
-            talk.present_slide(PlaybackAction::NextPausePoint, &format!("{}/{id}", lesson.name));
+            talk.present_slide(PlaybackAction::NextStop, &format!("{}/{id}", lesson.name));
         }
     }
 }

@@ -106,7 +106,7 @@ fn slide_opens_with_its_rule_but_not_at_a_question() {
     user.act(|page, fx| page.follow_link(&Link::parse(DECK), fx).unwrap());
     assert_eq!((user.rule().title, user.0.algorithm().withheld_rules()), ("Voting", None));
     while !user.0.quiz().is_asking() {
-        user.act(|page, fx| page.perform_playback(PlaybackAction::NextPausePoint, fx));
+        user.act(|page, fx| page.perform_playback(PlaybackAction::NextStop, fx));
         user.frame();
     }
     assert_eq!(
@@ -123,7 +123,7 @@ fn reworded_copy_of_a_scenario_keeps_its_words() {
     let mut copy = user.0.pane().run.without_interventions();
     let first = copy.script.iter_mut().find(|action| !action.caption.is_empty()).unwrap();
     first.caption = "In my own words.".to_owned();
-    user.act(|page, fx| page.open(copy, Origin::LinkWithPausePoints, fx).unwrap());
+    user.act(|page, fx| page.open(copy, Origin::LinkWithStops, fx).unwrap());
     user.inject_bug(Some("longer-log-only"));
     assert_eq!(user.captions()[0], "In my own words.");
 }

@@ -210,10 +210,10 @@ fn only_the_first_experiment_of_raft_has_the_first_election() {
 fn remote_shows_one_experiment_after_the_other() {
     let mut user = User::open("#play=pbft&lecture=on");
     assert!(!user.0.session.player.will_play());
-    user.playback(PlaybackAction::NextPausePoint);
+    user.playback(PlaybackAction::NextStop);
     user.reach_answer();
-    user.playback(PlaybackAction::NextPausePoint);
-    user.playback(PlaybackAction::NextPausePoint);
+    user.playback(PlaybackAction::NextStop);
+    user.playback(PlaybackAction::NextStop);
     user.reach_answer();
     assert_eq!(user.0.pane().answered.unwrap().id, "lying-backup");
 }

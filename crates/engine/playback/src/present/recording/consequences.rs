@@ -18,7 +18,7 @@ const REPLY_WAITS_US: [u64; 4] = [100_000, 400_000, 1_600_000, 6_400_000];
 /// A stop with Synod's words, after everything that happens at this time.
 pub fn generated_stop(at_us: u64, text: &str) -> Action {
     let action = Action::new(Trigger::At(Trigger::after_instant_us(at_us)), "", &caption(text));
-    Action { pause_point: true, authorship: Authorship::Generated, ..action }
+    Action { scripted_stop: true, authorship: Authorship::Generated, ..action }
 }
 
 /// As many whole sentences of a text as a caption has room for.
@@ -97,7 +97,7 @@ fn as_what_if(mut run: SavedRun, requests: Vec<Action>) -> (u64, SavedRun) {
     for (command, nth) in commands.into_iter().zip(nth..) {
         run.interventions.push(Intervention { at_us, nth, command: command.statement });
     }
-    run.suspension = Some(Suspension { at_us, nth, pause_points: u16::MAX, kept_us: Vec::new() });
+    run.suspension = Some(Suspension { at_us, nth, scripted_stops: u16::MAX, kept_us: Vec::new() });
     run.script.extend(requests);
     // The stops are stored with ids.
     run.names = DisplayNames::default();

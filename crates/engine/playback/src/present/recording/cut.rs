@@ -73,7 +73,7 @@ impl Cut {
             None => None,
         };
         for line in lines.iter_mut().skip(first_changed.unwrap_or(usize::MAX)) {
-            if line.action.is_pause_point() {
+            if line.action.is_stop() {
                 line.action.authorship = Authorship::Unchecked;
             }
         }
@@ -119,7 +119,7 @@ fn own_commands(run: &SavedRun) -> Vec<usize> {
 }
 
 fn is_generated_stop(action: &Action) -> bool {
-    action.is_generated() && action.is_pause_point()
+    action.is_generated() && action.is_stop()
 }
 
 /// Plays a run up to its suspension, or to the time of the stale action if that comes first.
@@ -203,7 +203,7 @@ fn later_lines(
             at_us: action.at_us().unwrap_or(u64::MAX),
             role,
             is_new: false,
-            replaces_stop: action.pause_point
+            replaces_stop: action.scripted_stop
                 && !action.caption.is_empty()
                 && !has_generated_twin(&action),
             action,

@@ -19,7 +19,7 @@ use crate::timeline::playhead::Playhead;
 use crate::timeline::{Timeline, status};
 use crate::wording::actions::Sentences;
 
-/// After the last pause point, a caption of the script is shown this long, unless a key event happens.
+/// After the last stop, a caption of the script is shown this long, unless a key event happens.
 const CAPTION_US: u64 = 400_000;
 /// How many events are searched for the one that a caption tells.
 const EVENTS_MAX: usize = 400;
@@ -46,7 +46,7 @@ pub struct Captions<'a> {
     headlines: Option<&'a Headlines>,
     /// The spare servers, of which nothing is told.
     muted: NodeSet,
-    /// The focus of the pause points that have none of their own.
+    /// The focus of the stops that have none of their own.
     focus: Option<&'a Vec<Focus>>,
     names: &'a DisplayNames,
 }
@@ -72,19 +72,19 @@ impl<'a> Captions<'a> {
         self.with_state(self.news())
     }
 
-    /// What an audience last read at the pause point that playback has left: the answer, the question
+    /// What an audience last read at the stop that playback has left: the answer, the question
     /// or the caption. It stays, so that no older caption returns. None once something newer is told.
     pub fn lasting_text(&self) -> Option<String> {
         let Playhead { run, at: now, .. } = self.playhead;
         let here = self.playhead.moment();
         let actions = self.script.actions();
-        let (index, paused) = self.script.last_pause_point()?;
+        let (index, paused) = self.script.last_scripted_stop()?;
         let has_later_caption = (index + 1..actions.len()).any(|later| {
             let is_done = matches!(run.actions()[later], ActionState::Done(_));
             is_done && !actions[later].caption.is_empty() && run.rescheduled(later).is_none()
         });
         let has_later_stop = self.stops.reached(paused) < self.stops.reached(here);
-        let lasts = self.script.has_pause_point_left()
+        let lasts = self.script.has_scripted_stop_left()
             || self.stops.next(here).is_some()
             || !run.is_suspended() && now.0 <= paused.at.0 + CAPTION_US;
         if has_later_caption || has_later_stop || !lasts || actions[index].is_task() {
@@ -112,7 +112,7 @@ impl<'a> Captions<'a> {
     pub(crate) fn news(&self) -> News {
         // A free run can have a stop that the user has added.
         if let Some(headlines) = self.headlines
-            && self.script.pause_point_here().is_none()
+            && self.script.scripted_stop_here().is_none()
         {
             let newest = headlines.at(self.playhead.steps());
             return News::Headline(newest.map(|headline| headline.narration.clone()));
@@ -121,19 +121,19 @@ impl<'a> Captions<'a> {
             return News::Stop(narration);
         }
         let Playhead { run, at: now, .. } = self.playhead;
-        if self.script.pause_point_here().is_none()
+        if self.script.scripted_stop_here().is_none()
             && let Some(narration) = self.stops.lingering_caption(self.playhead.moment())
         {
             return News::Stop(narration);
         }
-        // A suspended script has no captions but those of the pause points that the user has added.
+        // A suspended script has no captions but those of the stops that the user has added.
         let is_shown =
-            |at| !run.is_suspended() || at == *now && self.script.pause_point_here().is_some();
+            |at| !run.is_suspended() || at == *now && self.script.scripted_stop_here().is_some();
         let caption = caption(self.script.actions(), run.actions(), self.names);
         let event = self.latest_event();
         let caption = match caption.filter(|(at, _)| is_shown(*at)) {
-            // The author's caption stays until the next pause point, whatever happens on the way.
-            Some((_, text)) if self.script.is_between_pause_points() => Some((*now, text)),
+            // The author's caption stays until the next stop, whatever happens on the way.
+            Some((_, text)) if self.script.is_between_stops() => Some((*now, text)),
             Some((at, text)) if now.0 <= at.0 + CAPTION_US => Some((at, text)),
             Some(_) | None => None,
         };
@@ -187,11 +187,11 @@ impl<'a> Captions<'a> {
     pub(crate) fn step_behind_caption(&self) -> Option<u64> {
         let world = self.playhead.world();
         if let Some(headlines) = self.headlines
-            && self.script.pause_point_here().is_none()
+            && self.script.scripted_stop_here().is_none()
         {
             return headlines.at(world.steps()).map(|headline| headline.step);
         }
-        let first = self.script.previous_pause_point().map_or(0, |previous| previous.step) + 1;
+        let first = self.script.previous_scripted_stop().map_or(0, |previous| previous.step) + 1;
         let past =
             self.playhead.log.newest_first().skip_while(|logged| world.steps() < logged.step);
         let mut last_routine = None;
@@ -220,9 +220,9 @@ impl<'a> Captions<'a> {
         Some((stop.position.at.0, stop.caption.clone()))
     }
 
-    /// The cue of the pause point at the playhead, if there is one.
+    /// The cue of the stop at the playhead, if there is one.
     pub fn cue(&self) -> Option<Cue> {
-        let action = self.script.pause_point_here().filter(|_| self.stop_caption().is_none())?;
+        let action = self.script.scripted_stop_here().filter(|_| self.stop_caption().is_none())?;
         let action = &self.script.actions()[action];
         let focus = action.presentation.focus.as_ref().or(self.focus);
         // That word highlights nothing, so alone it leaves the choice to the caption.

@@ -3,7 +3,7 @@
 use super::Narrator;
 use crate::input::control::{NextNarration, Novelty, StopReason};
 use crate::observe::replay::{Observation, Observer, Replay};
-use crate::story::pause_points::PauseFinder;
+use crate::story::scripted_stops::PauseFinder;
 use crate::story::what_if::Stops;
 use crate::timeline::{Timeline, has_new_violation};
 

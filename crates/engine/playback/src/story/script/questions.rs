@@ -12,14 +12,14 @@ use crate::timeline::status;
 const TASK_US: u64 = 10_000_000;
 
 impl<'a> ScriptProgress<'a> {
-    /// The task at the playhead, from its pause point to that of its goal.
+    /// The task at the playhead, from its stop to that of its goal.
     pub fn task(self) -> Option<Task> {
         let script = &self.saved.script;
-        let mut reached = self.run.pause_points().iter().rev().copied();
+        let mut reached = self.run.scripted_stops().iter().rev().copied();
         let last = reached.next()?;
         let is_solved = !script[last].is_task();
-        let action = if is_solved { self.pause_point_here().and(reached.next())? } else { last };
-        let goal = (action + 1..script.len()).find(|index| script[*index].is_pause_point())?;
+        let action = if is_solved { self.scripted_stop_here().and(reached.next())? } else { last };
+        let goal = (action + 1..script.len()).find(|index| script[*index].is_stop())?;
         let ActionState::Done(start) = self.run.actions()[action] else { return None };
         let until_us = self.saved.until_us;
         let deadline_us = if start.0 < until_us { until_us } else { start.0 + TASK_US };
@@ -75,12 +75,12 @@ impl<'a> ScriptProgress<'a> {
     /// the task that is being solved, or the one that the script is playing towards.
     pub(super) fn open_question(self) -> Option<&'a Action> {
         let script = &self.saved.script;
-        let index = match (self.task(), self.pause_point_here()) {
+        let index = match (self.task(), self.scripted_stop_here()) {
             (Some(task), _) => (task.state == TaskState::Open).then_some(task.action),
             (None, Some(here)) => Some(here),
             (None, None) => {
                 let mut states = script.iter().zip(self.run.actions());
-                states.position(|(it, state)| it.is_pause_point() && *state == ActionState::Pending)
+                states.position(|(it, state)| it.is_stop() && *state == ActionState::Pending)
             }
         };
         Some(&script[index?]).filter(|action| !action.question.is_empty())
@@ -100,7 +100,7 @@ impl<'a> ScriptProgress<'a> {
     pub fn withholds_diagnosis(self) -> bool {
         self.open_question().is_some_and(|action| match action.is_task() {
             true => !self.has_attempt(),
-            false => self.pause_point_here().is_some(),
+            false => self.scripted_stop_here().is_some(),
         })
     }
 }

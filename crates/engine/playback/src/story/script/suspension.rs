@@ -31,7 +31,7 @@ impl ScriptProgress<'_> {
 
     /// The action of the task that the reader is solving.
     pub(crate) fn open_task(self) -> Option<usize> {
-        self.run.pause_points().last().copied().filter(|it| self.saved.script[*it].is_task())
+        self.run.scripted_stops().last().copied().filter(|it| self.saved.script[*it].is_task())
     }
 
     /// Whether this choice suspends the script. A read does not, and neither does an attempt at a
@@ -47,10 +47,10 @@ impl ScriptProgress<'_> {
         command_line.is_some_and(|command_line| command_line.is_read(command))
     }
 
-    /// Whether a task is open, or is the next pause point.
+    /// Whether a task is open, or is the next stop.
     pub(crate) fn expects_intervention(self) -> bool {
         let mut actions = self.saved.script.iter().zip(self.run.actions());
-        let next = actions.find(|(action, state)| action.is_pause_point() && state.is_open());
+        let next = actions.find(|(action, state)| action.is_stop() && state.is_open());
         self.open_task().is_some() || next.is_some_and(|(action, _)| action.is_task())
     }
 }

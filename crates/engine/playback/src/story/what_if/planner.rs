@@ -39,9 +39,9 @@ pub(super) struct Plan {
     /// False if a task is solved or has run out before the outcome, or if time stands still. Only
     /// its findings are told then.
     pub(super) is_reached: bool,
-    /// The run at the outcome, and the pause points of the script on the way there.
+    /// The run at the outcome, and the stops of the script on the way there.
     pub(super) ending: Run<Cluster>,
-    pub(super) pause_points: Vec<Moment>,
+    pub(super) scripted_stops: Vec<Moment>,
 }
 
 /// A plan in the making.
@@ -197,7 +197,7 @@ impl Planner {
                     outcome,
                     is_reached,
                     ending: ending.run.clone(),
-                    pause_points: ending.pause_points.clone(),
+                    scripted_stops: ending.scripted_stops.clone(),
                 }));
             }
         };

@@ -29,7 +29,7 @@ pub(super) struct Record {
     pub(super) notes_at_changes: Vec<Finding>,
     pub(super) request: RequestFollower,
     /// Where the script has paused since the recording began.
-    pub(super) pause_points: Vec<Moment>,
+    pub(super) scripted_stops: Vec<Moment>,
     /// The time of the last intervention or command, in microseconds.
     pub(super) last_action_us: u64,
     /// Whether the limit on steps or the solution of a task has ended it.
@@ -45,9 +45,9 @@ pub(super) struct Recorder {
     notes: Vec<Finding>,
     notes_at_changes: Vec<Finding>,
     last_action_us: u64,
-    pause_points: Vec<Moment>,
-    /// The number of pause points before the recording.
-    earlier_pause_points: usize,
+    scripted_stops: Vec<Moment>,
+    /// The number of stops before the recording.
+    earlier_stops: usize,
     /// The index of the first intervention that is recorded.
     first_intervention: usize,
     /// The interventions of the latest instant that has any.
@@ -65,7 +65,7 @@ pub(super) enum Goal {
     None,
     /// The next step is the intervention at this time, with this many steps of its instant before it.
     Before(Micros, u32),
-    /// The run has passed the pause point after the task with this index in the script.
+    /// The run has passed the stop after the task with this index in the script.
     Solution(usize),
 }
 
@@ -78,7 +78,7 @@ impl Goal {
         match self {
             Self::None => false,
             Self::Before(at, nth) => at <= run.world().now() && nth <= run.world().nth(),
-            Self::Solution(task) => run.pause_points().last().is_some_and(|last| task < *last),
+            Self::Solution(task) => run.scripted_stops().last().is_some_and(|last| task < *last),
         }
     }
 }
@@ -93,8 +93,8 @@ impl Recorder {
             notes_at_changes: Vec::new(),
             last_action_us: 0,
             request: RequestFollower::new(run),
-            pause_points: Vec::new(),
-            earlier_pause_points: run.pause_points().len(),
+            scripted_stops: Vec::new(),
+            earlier_stops: run.scripted_stops().len(),
             first_intervention,
             simultaneous: Vec::new(),
             interventions_done: run.interventions_done(),
@@ -124,7 +124,7 @@ impl Recorder {
             lanes: self.lanes.lanes(world.config(), Moment { step: world.steps(), at }),
             actions: self.actions,
             request: self.request,
-            pause_points: self.pause_points,
+            scripted_stops: self.scripted_stops,
             notes: self.notes,
             notes_at_changes: self.notes_at_changes,
             last_action_us: self.last_action_us,
@@ -209,8 +209,7 @@ impl Observer for Recorder {
             self.request.observe(run, &step.choice, seen.events);
         }
         self.interventions_done = run.interventions_done();
-        self.pause_points
-            .resize(run.pause_points().len() - self.earlier_pause_points, seen.moment());
+        self.scripted_stops.resize(run.scripted_stops().len() - self.earlier_stops, seen.moment());
         self.now = seen.advance.at();
         let is_over = self.goal.is_reached(run) || self.last_step <= world.steps();
         is_over.then_some(StopReason::Reached)

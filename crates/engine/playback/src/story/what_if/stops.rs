@@ -89,7 +89,7 @@ impl Stops {
         self.0.partition_point(|stop| stop.position.is_reached(here))
     }
 
-    /// The caption of the stop at the playhead. That of a pause point takes precedence.
+    /// The caption of the stop at the playhead. That of a scripted stop takes precedence.
     pub(crate) fn caption(
         &self,
         playhead: &Playhead,
@@ -97,7 +97,7 @@ impl Stops {
     ) -> Option<Narration> {
         let here = playhead.moment();
         let stop = self.0[..self.reached(here)].last().filter(|stop| stop.position.is_at(here))?;
-        if script.pause_point_here().is_some_and(|action| !script.actions()[action].is_task()) {
+        if script.scripted_stop_here().is_some_and(|action| !script.actions()[action].is_task()) {
             return None;
         }
         stop.caption.clone()

@@ -16,7 +16,7 @@ use crate::wording::actions::Sentences;
 /// The longest caption, in characters.
 const CAPTION_MAX: usize = 200;
 
-/// The run as a scenario in which each intervention is a pause point, captioned with its effect.
+/// The run as a scenario in which each intervention is a stop, captioned with its effect.
 /// The actions follow each other immediately, so this suits only runs with a stopped clock.
 pub fn captioned_scenario(timeline: &Timeline) -> Result<SavedRun, Refused> {
     let system = timeline.playhead().world().config().system;
@@ -39,7 +39,7 @@ pub fn captioned_scenario(timeline: &Timeline) -> Result<SavedRun, Refused> {
         });
         let caption: String = caption.chars().take(CAPTION_MAX).collect();
         let command = &saved.interventions[done - 1].command;
-        script.push(Action { pause_point: true, ..Action::new(trigger, command, &caption) });
+        script.push(Action { scripted_stop: true, ..Action::new(trigger, command, &caption) });
     }
     if ACTIONS_MAX < script.len() {
         return Err(Refused("This run has too many steps for a scenario".to_owned()));

@@ -86,7 +86,7 @@ fn scenario() -> SavedRun {
         script: vec![
             Action::new(Trigger::At(2_000_000), "crash leader", "The leader crashes."),
             Action::new(Trigger::When("leader elected".to_owned()), "restart s1", ""),
-            Action { pause_point: true, question: "What next?".to_owned(), ..question },
+            Action { scripted_stop: true, question: "What next?".to_owned(), ..question },
         ],
         interventions: vec![Intervention { at_us: 2_500_000, nth: 0, command: "crash s1".into() }],
         digests: vec![RecordedDigest { before: 0, digest: 0xff }],

@@ -43,7 +43,7 @@ fn end_us(slide: &Slide) -> Result<u64, String> {
 fn drop_words(run: &mut SavedRun) {
     let has_words = |index: &usize| {
         let action = &run.script[*index];
-        action.is_pause_point() || !action.caption.is_empty()
+        action.is_stop() || !action.caption.is_empty()
     };
     let with_words: BTreeSet<usize> = (0..run.script.len()).filter(has_words).collect();
     drop_stops(run, &with_words);

@@ -12,12 +12,12 @@ use scene::Window;
 use system_api::ThumbnailView;
 use view_model::{ActionStatus, Frame};
 
-use super::{Stop, Walk, pause_points};
+use super::{Stop, Walk, scripted_stops};
 use crate::decks::{Runs, heading, seek_time};
 
 const NOT_RECORDED: &str = "this run cannot be written as a script, so its stops are fixed";
 
-/// The same slide with a run of its own, whose script has a pause point for every stop. A built-in
+/// The same slide with a run of its own, whose script has an action for every stop. A built-in
 /// scenario is copied, and a suspended script is replaced by what has happened instead. The error is
 /// a message for the user.
 pub fn editable(slide: &Slide) -> Result<Slide, String> {
@@ -34,7 +34,7 @@ pub fn editable(slide: &Slide) -> Result<Slide, String> {
     }
     if runs.has_suspension() {
         runs = with_same_stops(runs)?;
-        // An outcome brings a strip with it, and a pause point does not.
+        // An outcome brings a strip with it, and a stop does not.
         slide.strip = slide.strip.or(Some(StripLane::Main));
     }
     if let Some(second) = &mut runs.second {
@@ -43,14 +43,14 @@ pub fn editable(slide: &Slide) -> Result<Slide, String> {
             let Action { caption, question, .. } = &second.script[*index];
             runs.first.script.iter().any(|it| it.caption == *caption && it.question == *question)
         };
-        let copies = pause_points(&second.script).filter(is_copy).collect();
+        let copies = scripted_stops(&second.script).filter(is_copy).collect();
         silence(second, &copies);
     }
     slide.content = Content::Run(Box::new((runs.first, runs.second)));
     Ok(slide)
 }
 
-/// The same runs without a suspension, and with a pause point for each generated stop. Only talks of
+/// The same runs without a suspension, and with a scripted stop for each generated stop. Only talks of
 /// 1.1 and files have one. Unlike [`super::record`], this adds no stops for their earlier faults.
 fn with_same_stops(mut runs: Runs) -> Result<Runs, String> {
     let mut walk = Walk::open(&runs)?;
@@ -93,12 +93,12 @@ fn as_scenario(run: &SavedRun, end_us: u64) -> Result<(SavedRun, Frame), String>
     is_same.then_some((scenario, end)).ok_or_else(|| NOT_RECORDED.to_owned())
 }
 
-/// The indices of these pause points and of those that make no sense without them: the bare answer
+/// The indices of these stops and of those that make no sense without them: the bare answer
 /// to a question, a task and its goal, and all that follows a task.
 pub fn with_dependants(script: &[Action], dropped: &BTreeSet<usize>) -> BTreeSet<usize> {
     let mut all = dropped.clone();
-    for question in pause_points(script).filter(|index| !script[*index].question.is_empty()) {
-        let later = || pause_points(script).filter(move |index| question < *index);
+    for question in scripted_stops(script).filter(|index| !script[*index].question.is_empty()) {
+        let later = || scripted_stops(script).filter(move |index| question < *index);
         if script[question].is_task() {
             if all.contains(&question) || later().next().is_some_and(|goal| all.contains(&goal)) {
                 all.extend(later().chain([question]));
@@ -113,7 +113,7 @@ pub fn with_dependants(script: &[Action], dropped: &BTreeSet<usize>) -> BTreeSet
     all
 }
 
-/// Takes the pause points with these indices out of a script, [with their dependants](with_dependants).
+/// Takes the stops with these indices out of a script, [with their dependants](with_dependants).
 /// Their commands stay.
 pub fn drop_stops(run: &mut SavedRun, dropped: &BTreeSet<usize>) {
     let dropped = with_dependants(&run.script, dropped);
@@ -127,13 +127,13 @@ pub fn drop_stops(run: &mut SavedRun, dropped: &BTreeSet<usize>) {
         let later = script[question + 1..].iter_mut().take_while(|it| it.question.is_empty());
         for answer in later.filter(|it| it.solution.reveals) {
             answer.solution.reveals = false;
-            answer.pause_point = true;
+            answer.scripted_stop = true;
         }
     }
     if let Some(&task) = questions.iter().find(|index| script[**index].is_task()) {
         // Nobody is asked to reach the goal any more, so whatever waits for it would wait forever.
         // The commands before the goal stay: they are part of the run without a solution too.
-        let goal = pause_points(script).find(|index| task < *index).unwrap_or(script.len());
+        let goal = scripted_stops(script).find(|index| task < *index).unwrap_or(script.len());
         let last_command = (task..goal).rfind(|index| !script[*index].statement.is_empty());
         let rest = &mut script[last_command.unwrap_or(task) + 1..];
         for action in rest.iter_mut().filter(|it| matches!(it.trigger, Trigger::When(_))) {

@@ -49,14 +49,14 @@ pub fn record_free_run(slide: &mut Slide) -> Result<(), String> {
             at_us: first.at_us,
             nth: first.nth,
             // A caption at the time of a fault is always from before it.
-            pause_points: u16::MAX,
+            scripted_stops: u16::MAX,
             kept_us,
         });
     }
     record(slide, None)?;
     // The audience need not watch the cluster start, unless the author has acted by then.
     let script = slide.own_runs_mut().flat_map(|run| &run.script);
-    let stops_us = script.filter(|action| action.is_pause_point()).filter_map(Action::at_us);
+    let stops_us = script.filter(|action| action.is_stop()).filter_map(Action::at_us);
     let first_stop_us = stops_us.min().unwrap_or(u64::MAX);
     slide.start_us = ready_us.min(first_stop_us.saturating_sub(1));
     Ok(())
@@ -75,7 +75,7 @@ fn add_opening(run: &mut SavedRun, old: &SavedRun, start_us: u64) {
     let is_new_command = |action: &Action| {
         !action.command().is_empty() && !action.is_generated() && !old.script.contains(action)
     };
-    let mut before_stops = run.script.iter().take_while(|action| !action.is_pause_point());
+    let mut before_stops = run.script.iter().take_while(|action| !action.is_stop());
     if let Some(index) = before_stops.position(is_new_command)
         && let Some(at_us) = run.script[index].at_us()
         && start_us < at_us
@@ -101,7 +101,7 @@ fn repeat_stops(
     second: &SavedRun,
     old_second: &SavedRun,
 ) {
-    let is_stop = |action: &&Action| action.is_generated() && action.pause_point;
+    let is_stop = |action: &&Action| action.is_generated() && action.scripted_stop;
     for stop in old_second.script.iter().filter(is_stop).filter(|stop| !has_stop(second, stop)) {
         let copy = labelled(stop);
         first.script.retain(|action| !is_same_stop(action, &copy));

@@ -111,13 +111,13 @@ pub(crate) fn s1_timeout(world: &World<Cluster>) -> Choice<Node> {
     Cluster::choice(world, "timeout s1 election").expect("s1 has this timer")
 }
 
-/// Plays to the next pause point, where a script stops playback. False if there is none.
-pub(crate) fn next_pause_point(sim: &mut Simulation) -> bool {
+/// Plays to the next stop of the script. False if there is none.
+pub(crate) fn next_scripted_stop(sim: &mut Simulation) -> bool {
     loop {
-        match sim.seek(Seek::NextPausePoint, 1_000).stop {
-            StopReason::PausePoint => return true,
-            // A violation and the script's pause point about it are a single stop.
-            StopReason::Violation if frame_of(sim).pause_point.is_some() => {
+        match sim.seek(Seek::NextStop, 1_000).stop {
+            StopReason::ScriptedStop => return true,
+            // A violation and the script's stop about it are a single stop.
+            StopReason::Violation if frame_of(sim).scripted_stop.is_some() => {
                 return true;
             }
             StopReason::StepLimit | StopReason::Violation => {}

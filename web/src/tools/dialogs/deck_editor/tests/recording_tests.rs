@@ -13,7 +13,7 @@ use super::{StopRow, Tab};
 use crate::test_support::{MemoryStore, last_notice, workspace};
 use crate::tools::dialogs::deck_editor::stop_row::Tile;
 use crate::ui::effect::Effects;
-use crate::ui::intent::{Edit, Field, NewPausePoint, SolutionField, SpeakerNotes};
+use crate::ui::intent::{Edit, Field, NewStop, SolutionField, SpeakerNotes};
 use crate::workspace::{Restart, Workspace};
 
 const QUESTION: &str = "How many believe that they lead?";
@@ -53,13 +53,13 @@ impl Tab {
         self.sync();
     }
 
-    fn add(&mut self, pause: &NewPausePoint) {
+    fn add(&mut self, pause: &NewStop) {
         assert!(pause.add_to(&mut self.page.session, &mut self.fx), "{:?}", last_notice(&self.fx));
         self.sync();
     }
 
     fn say(&mut self, caption: &str) {
-        self.add(&NewPausePoint { caption: caption.to_owned(), ..NewPausePoint::default() });
+        self.add(&NewStop { caption: caption.to_owned(), ..NewStop::default() });
     }
 
     /// Goes to the stop with this number, or to the last one.
@@ -85,9 +85,9 @@ impl Tab {
     }
 }
 
-fn question(answer_at: Option<usize>) -> NewPausePoint {
+fn question(answer_at: Option<usize>) -> NewStop {
     let (question, answer) = (QUESTION.to_owned(), "Two.".to_owned());
-    NewPausePoint { question, answer, answer_at, ..NewPausePoint::default() }
+    NewStop { question, answer, answer_at, ..NewStop::default() }
 }
 
 fn text(stop: &Action) -> String {
@@ -103,7 +103,7 @@ fn next_stop(page: &mut Workspace) -> bool {
             return false;
         }
         let position = page.pane().position();
-        page.session.seek(Seek::NextPausePoint, fx);
+        page.session.seek(Seek::NextStop, fx);
         page.session.finish_seek(fx);
         let is_stuck = page.pane().position() == position && page.pane().data.frame.stops == before;
         assert!(!is_stuck, "stop {} is out of reach", before.reached + 1);
@@ -290,7 +290,7 @@ fn question_goes_before_the_stop_that_answers_it() {
     tab.enter("pause c1");
     let conflict = tab.texts().iter().position(|text| text.contains("both believe")).unwrap();
     tab.go_to_stop(conflict + 1);
-    tab.add(&question(tab.page.pane().data.frame.pause_point));
+    tab.add(&question(tab.page.pane().data.frame.scripted_stop));
     assert_eq!(tab.texts()[conflict], QUESTION);
     assert!(tab.answer_stop().contains("both believe"));
 }
@@ -407,7 +407,7 @@ fn moved_fault_takes_its_stops_along() {
 fn question_that_loses_its_stop_is_marked() {
     let mut tab = two_leaders();
     tab.go_to_stop(4);
-    tab.add(&NewPausePoint { question: "And now?".to_owned(), ..question(None) });
+    tab.add(&NewStop { question: "And now?".to_owned(), ..question(None) });
     assert_eq!(tab.stops()[2].authorship, Authorship::Unchecked);
 }
 
@@ -430,7 +430,7 @@ fn presented(mut page: Workspace) -> Vec<String> {
     let mut texts = Vec::new();
     while next_stop(&mut page) {
         let frame = &page.pane().data.frame;
-        let question = &frame.script[frame.pause_point.unwrap()].question;
+        let question = &frame.script[frame.scripted_stop.unwrap()].question;
         texts.push(if question.is_empty() {
             frame.narration.headline.to_string()
         } else {
@@ -464,7 +464,7 @@ fn edit_at_random(tab: &mut Tab, commands: &[&str], number: usize, rng: &mut Rng
             tab.say(&format!("Mine {number}."));
             return stop - usize::from(replaces);
         }
-        1 => tab.add(&NewPausePoint { question: format!("Why {number}?"), ..question(None) }),
+        1 => tab.add(&NewStop { question: format!("Why {number}?"), ..question(None) }),
         2 if tab.stops()[stop - 1].question.is_empty() => {
             tab.draft.expanded = None;
             tab.draft.toggle_expanded(0);

@@ -12,13 +12,13 @@ use view_model::ActionStatus;
 use crate::pane::run::Run;
 use crate::session::Session;
 use crate::ui::effect::{Effect, Effects};
-use crate::ui::intent::NewPausePoint;
+use crate::ui::intent::NewStop;
 
 /// The most steps within an instant.
 const STEPS_MAX: u32 = 100_000;
 const TASK: &str = Action::TASK_PREFIX;
 
-/// Where a new pause point goes.
+/// Where a new stop goes.
 #[derive(Clone, Copy)]
 struct Place {
     /// Its index in the script.
@@ -26,7 +26,7 @@ struct Place {
     at_us: u64,
 }
 
-impl NewPausePoint {
+impl NewStop {
     /// Adds it to the active run. Returns whether it did.
     pub(crate) fn add_to(&self, session: &mut Session, fx: &mut Effects) -> bool {
         let Some(run) = fx.report(self.added_to(&session.runs.active.run)) else { return false };
@@ -38,7 +38,7 @@ impl NewPausePoint {
         true
     }
 
-    /// The same run with this pause point, and waiting at it. The error is a message for the user.
+    /// The same run with this stop, and waiting at it. The error is a message for the user.
     fn added_to(&self, run: &Run) -> Result<Run, String> {
         if let Some(error) = run.code_error() {
             return Err(error);
@@ -46,7 +46,7 @@ impl NewPausePoint {
         let mut saved = run.simulation.save(OpensAt::Start);
         let answer_at = self.answer_at.filter(|_| !self.question.trim().is_empty());
         let mut place = place(run, &saved, answer_at)?;
-        let actions = pause_points(self, place.at_us)?;
+        let actions = scripted_stops(self, place.at_us)?;
         match generated_stop_here(run).filter(|_| actions[0].question.is_empty()) {
             // A second stop would have the same picture.
             Some(generated) => {
@@ -61,8 +61,8 @@ impl NewPausePoint {
 
         let mut longer = Run { edited: run.edited.clone(), ..Run::open(saved, run.origin)? };
         let simulation = &mut longer.simulation;
-        *simulation.added_pause_points_mut() = run.simulation.added_pause_points().to_vec();
-        simulation.added_pause_points_mut().push(place.at_us);
+        *simulation.added_stops_mut() = run.simulation.added_stops().to_vec();
+        simulation.added_stops_mut().push(place.at_us);
         // The run gets there unseen, or the picture would pass through its start.
         seek_action(simulation, place.index, place.at_us);
         Ok(longer)
@@ -71,7 +71,7 @@ impl NewPausePoint {
 
 /// The stop at the playhead, if Synod has written its caption.
 fn generated_stop_here(run: &Run) -> Option<Place> {
-    let index = run.simulation.frame(Window::default()).pause_point?;
+    let index = run.simulation.frame(Window::default()).scripted_stop?;
     let stop = &run.simulation.script().actions()[index];
     let at_us = run.simulation.position().at_us;
     (stop.is_generated() && stop.question.is_empty()).then_some(Place { index, at_us })
@@ -80,14 +80,14 @@ fn generated_stop_here(run: &Run) -> Option<Place> {
 /// The place at the playhead, or at the stop before it if this one is to show the answer.
 fn place(run: &Run, saved: &SavedRun, answer_at: Option<usize>) -> Result<Place, String> {
     let mut copy = Run::open(saved.clone(), run.origin)?.simulation;
-    let here = run.simulation.frame(Window::default()).pause_point;
+    let here = run.simulation.frame(Window::default()).scripted_stop;
     let mut at_us = run.simulation.position().at_us;
     let mut after = here;
     if let Some(index) = here.filter(|_| here == answer_at) {
         seek_action(&mut copy, index, at_us);
-        copy.seek(Seek::PreviousPausePoint, STEPS_MAX);
+        copy.seek(Seek::PreviousStop, STEPS_MAX);
         at_us = copy.position().at_us;
-        after = copy.frame(Window::default()).pause_point;
+        after = copy.frame(Window::default()).scripted_stop;
     }
     // Actions of one time happen in the order of the script, so this one precedes a fault that was
     // entered at the same stop. An intervention has no place in that order.
@@ -97,7 +97,7 @@ fn place(run: &Run, saved: &SavedRun, answer_at: Option<usize>) -> Result<Place,
     {
         return Ok(Place { index: index + 1, at_us });
     }
-    // One microsecond later, every event of this instant has happened. The pause point goes below
+    // One microsecond later, every event of this instant has happened. The stop goes below
     // the actions up to there, so that it delays no condition.
     seek_time(&mut copy, at_us);
     let script = copy.frame(Window::default()).script;
@@ -107,8 +107,8 @@ fn place(run: &Run, saved: &SavedRun, answer_at: Option<usize>) -> Result<Place,
     Ok(Place { index: past.count(), at_us: at_us + 1 })
 }
 
-/// The actions of the form: a pause point, and for a task also its goal.
-fn pause_points(pause: &NewPausePoint, at_us: u64) -> Result<Vec<Action>, String> {
+/// The actions of the form: a stop, and for a task also its goal.
+fn scripted_stops(pause: &NewStop, at_us: u64) -> Result<Vec<Action>, String> {
     let [caption, question] = [&pause.caption, &pause.question].map(|it| clean_text(it));
     let (solution, goal) = (solution(pause)?, normalize::condition(&pause.goal));
     let asked = |question, solution| Action {
@@ -116,7 +116,8 @@ fn pause_points(pause: &NewPausePoint, at_us: u64) -> Result<Vec<Action>, String
         solution,
         ..Action::new(Trigger::At(at_us), "", "")
     };
-    let captioned = |trigger, text| Action { pause_point: true, ..Action::new(trigger, "", text) };
+    let captioned =
+        |trigger, text| Action { scripted_stop: true, ..Action::new(trigger, "", text) };
     match [caption.is_empty(), question.is_empty()] {
         [false, true] if solution.is_empty() && goal.is_empty() => {
             Ok(vec![captioned(Trigger::At(at_us), &caption)])
@@ -135,7 +136,7 @@ fn pause_points(pause: &NewPausePoint, at_us: u64) -> Result<Vec<Action>, String
     }
 }
 
-fn solution(pause: &NewPausePoint) -> Result<Solution, String> {
+fn solution(pause: &NewStop) -> Result<Solution, String> {
     let typed: Vec<String> = pause.choices.iter().map(|it| clean_text(it)).collect();
     let choices: Vec<String> = typed.iter().filter(|it| !it.is_empty()).cloned().collect();
     let correct = choices.iter().position(|it| Some(it) == typed.get(pause.correct));

@@ -1,9 +1,9 @@
-//! Pause points are scripted actions at which playback stops. Stopping does not change the run.
+//! Stops are scripted actions at which playback waits. That does not change the run.
 //!
 //! The scenarios use the keys `say` (caption), `ask` (question) and `beat`
-//! (pause point).
+//! (stop).
 
-use playback::{NextPausePoint, OpensAt, Seek, Simulation, StopReason};
+use playback::{NextStop, OpensAt, Seek, Simulation, StopReason};
 use run_format::{Expect, SavedRun, file};
 use synod_raft_model::RaftKv;
 use verify::NamedSystem;
@@ -55,17 +55,17 @@ fn play(sim: &mut Simulation, until_us: u64) -> StopReason {
     }
 }
 
-fn pause_point(sim: &mut Simulation) -> (usize, u64, u64) {
-    let Frame { pause_point, position, .. } = frame_of(sim);
-    (pause_point.expect("the run is at a pause point"), position.at_us, position.step)
+fn scripted_stop(sim: &mut Simulation) -> (usize, u64, u64) {
+    let Frame { scripted_stop, position, .. } = frame_of(sim);
+    (scripted_stop.expect("the run is at a stop"), position.at_us, position.step)
 }
 
-fn pause_points(sim: &mut Simulation) -> Vec<(usize, u64, u64)> {
-    let mut pause_points = Vec::new();
-    while play(sim, 3_000_000) == StopReason::PausePoint {
-        pause_points.push(pause_point(sim));
+fn scripted_stops(sim: &mut Simulation) -> Vec<(usize, u64, u64)> {
+    let mut scripted_stops = Vec::new();
+    while play(sim, 3_000_000) == StopReason::ScriptedStop {
+        scripted_stops.push(scripted_stop(sim));
     }
-    pause_points
+    scripted_stops
 }
 
 fn is_up(frame: &Frame, name: &str) -> bool {
@@ -76,35 +76,38 @@ fn is_up(frame: &Frame, name: &str) -> bool {
 fn pausing_does_not_change_run() {
     let mut plain = scenario();
     for action in &mut plain.script {
-        action.pause_point = false;
+        action.scripted_stop = false;
         action.caption.push_str(&std::mem::take(&mut action.question));
     }
     let mut without = open(&plain);
     assert_eq!(play(&mut without, 3_000_000), StopReason::Reached);
     let mut sim = open(&scenario());
-    let points = pause_points(&mut sim);
-    assert_eq!(points.iter().map(|pause_point| pause_point.0).collect::<Vec<_>>(), [0, 1, 3, 4]);
+    let points = scripted_stops(&mut sim);
+    assert_eq!(
+        points.iter().map(|scripted_stop| scripted_stop.0).collect::<Vec<_>>(),
+        [0, 1, 3, 4]
+    );
     assert_eq!(sim.position().digest, without.position().digest);
     assert_eq!(sim.position().step, without.position().step);
     let script = frame_of(&mut sim).script;
     assert!(script.iter().all(|line| matches!(line.state, ActionStatus::Done(_))));
     let mut seeker = open(&scenario());
     while seeker.seek(Seek::To(3_000_000), 100).stop == StopReason::StepLimit {}
-    assert_eq!(seeker.position().at_us, 3_000_000, "seeking skips pause points");
+    assert_eq!(seeker.position().at_us, 3_000_000, "seeking skips stops");
     seeker.seek(Seek::To(0), 100);
-    assert_eq!(pause_points(&mut seeker), points, "playback still finds them afterwards");
+    assert_eq!(scripted_stops(&mut seeker), points, "playback still finds them afterwards");
 }
 
 #[test]
 fn question_pauses_before_its_action() {
     let mut sim = open(&scenario());
     play(&mut sim, 3_000_000);
-    assert_eq!(play(&mut sim, 3_000_000), StopReason::PausePoint);
+    assert_eq!(play(&mut sim, 3_000_000), StopReason::ScriptedStop);
     let frame = frame_of(&mut sim);
     let (question, next) = (&frame.script[1], &frame.script[2]);
-    assert_eq!(frame.pause_point, Some(1));
-    assert_eq!((&*question.question, question.pause_point), ("Who leads next?", true));
-    assert_eq!((next.pause_point, &next.state), (false, &ActionStatus::Pending));
+    assert_eq!(frame.scripted_stop, Some(1));
+    assert_eq!((&*question.question, question.scripted_stop), ("Who leads next?", true));
+    assert_eq!((next.scripted_stop, &next.state), (false, &ActionStatus::Pending));
     assert!(["s1", "s2", "s3", "s4", "s5"].iter().all(|name| is_up(&frame, name)));
     let (steps, at_us) = (frame.position.step, frame.position.at_us);
     sim.seek(Seek::Step, 1);
@@ -122,7 +125,7 @@ fn stepping_stops_at_question() {
         let steps = sim.position().step;
         sim.seek(Seek::Step, 1);
         let frame = frame_of(&mut sim);
-        if frame.pause_point == Some(1) && frame.position.step == steps {
+        if frame.scripted_stop == Some(1) && frame.position.step == steps {
             assert_eq!(frame.script[2].state, ActionStatus::Pending);
             question += 1;
         }
@@ -131,55 +134,55 @@ fn stepping_stops_at_question() {
 }
 
 #[test]
-fn seeks_between_pause_points() {
+fn seeks_between_stops() {
     let mut reference = open(&scenario());
-    let points = pause_points(&mut reference);
+    let points = scripted_stops(&mut reference);
     let mut sim = open(&scenario());
     let next = |sim: &mut Simulation| loop {
-        let stop = sim.seek(Seek::NextPausePoint, 50).stop;
+        let stop = sim.seek(Seek::NextStop, 50).stop;
         if stop != StopReason::StepLimit {
             return stop;
         }
     };
     for expected in &points {
-        assert_eq!(next(&mut sim), StopReason::PausePoint);
-        assert_eq!(pause_point(&mut sim), *expected);
+        assert_eq!(next(&mut sim), StopReason::ScriptedStop);
+        assert_eq!(scripted_stop(&mut sim), *expected);
     }
     let end = sim.position();
-    assert_eq!(next(&mut sim), StopReason::Reached, "no pause point is left");
+    assert_eq!(next(&mut sim), StopReason::Reached, "no stop is left");
     assert_eq!(sim.position().at_us, end.at_us);
     for expected in points.iter().rev().skip(1) {
-        assert_eq!(sim.seek(Seek::PreviousPausePoint, 50).stop, StopReason::PausePoint);
-        assert_eq!(pause_point(&mut sim), *expected);
+        assert_eq!(sim.seek(Seek::PreviousStop, 50).stop, StopReason::ScriptedStop);
+        assert_eq!(scripted_stop(&mut sim), *expected);
     }
-    assert_eq!(sim.seek(Seek::PreviousPausePoint, 50).stop, StopReason::Reached);
+    assert_eq!(sim.seek(Seek::PreviousStop, 50).stop, StopReason::Reached);
     assert_eq!((sim.position().at_us, sim.position().step), (0, 0), "it seeks to the start");
     for expected in &points {
-        assert_eq!(next(&mut sim), StopReason::PausePoint);
-        assert_eq!(pause_point(&mut sim), *expected, "forward again over visited steps");
+        assert_eq!(next(&mut sim), StopReason::ScriptedStop);
+        assert_eq!(scripted_stop(&mut sim), *expected, "forward again over visited steps");
     }
     sim.seek(Seek::To(points[2].1 + 1), 1_000);
-    sim.seek(Seek::PreviousPausePoint, 50);
-    assert_eq!(pause_point(&mut sim), points[2], "from after a pause point, back to it");
+    sim.seek(Seek::PreviousStop, 50);
+    assert_eq!(scripted_stop(&mut sim), points[2], "from after a stop, back to it");
 }
 
 #[test]
-fn intervention_at_pause_point_replays() {
+fn intervention_at_stop_replays() {
     for (number, command) in
         [(0, "crash s2"), (1, "isolate leader"), (2, "pause s3"), (3, "cut s1 s2")]
     {
         let mut sim = open(&scenario());
         for _ in 0..=number {
-            assert_eq!(play(&mut sim, 3_000_000), StopReason::PausePoint);
+            assert_eq!(play(&mut sim, 3_000_000), StopReason::ScriptedStop);
         }
-        let point = pause_point(&mut sim);
+        let point = scripted_stop(&mut sim);
         sim.intervene(command).expect("the command is valid");
         let frame = frame_of(&mut sim);
         assert_eq!(frame.position.at_us, point.1);
         assert!(matches!(frame.script[point.0].state, ActionStatus::Done(_)), "it pauses once");
-        let rest = pause_points(&mut sim);
+        let rest = scripted_stops(&mut sim);
         let mut replayed = open(&sim.save(OpensAt::Start));
-        let all = pause_points(&mut replayed);
+        let all = scripted_stops(&mut replayed);
         assert_eq!(all[all.len() - rest.len()..], rest, "{command}");
         assert_eq!(replayed.position().digest, sim.position().digest, "{command}");
         let (left, right) = (frame_of(&mut sim), frame_of(&mut replayed));
@@ -194,28 +197,28 @@ fn intervention_precedes_next_scripted_action() {
         [[action]]\nwhen = \"leader elected\"\nask = \"Who?\"\n\
         [[action]]\nwhen = \"s1 leads\"\ndo = \"pause follower\"\n";
     let mut sim = open(&file::read(text).expect("the file is valid"));
-    assert_eq!(play(&mut sim, 1_000_000), StopReason::PausePoint);
+    assert_eq!(play(&mut sim, 1_000_000), StopReason::ScriptedStop);
     sim.intervene("crash leader").expect("there is a leader");
     play(&mut sim, 1_000_000);
     let mut replayed = open(&sim.save(OpensAt::Start));
-    while play(&mut replayed, 1_000_000) == StopReason::PausePoint {}
+    while play(&mut replayed, 1_000_000) == StopReason::ScriptedStop {}
     assert_eq!(frame_of(&mut replayed).script, frame_of(&mut sim).script);
     assert_eq!(replayed.position().digest, sim.position().digest);
     assert_eq!(frame_of(&mut sim).script[1].state, ActionStatus::Pending, "there is no leader");
 }
 
 #[test]
-fn undo_returns_to_pause_point() {
+fn undo_returns_to_stop() {
     let mut sim = open(&scenario());
     play(&mut sim, 3_000_000);
     play(&mut sim, 3_000_000);
-    let (point, digest) = (pause_point(&mut sim), sim.position().digest);
+    let (point, digest) = (scripted_stop(&mut sim), sim.position().digest);
     sim.intervene("crash s2").expect("the node is running");
     play(&mut sim, 2_000_000);
     sim.change(playback::RunEdit::Undo).expect("there is an intervention to undo");
-    assert_eq!((pause_point(&mut sim), sim.position().digest), (point, digest));
-    let rest = pause_points(&mut sim);
-    assert_eq!(rest, pause_points(&mut open(&scenario()))[2..]);
+    assert_eq!((scripted_stop(&mut sim), sim.position().digest), (point, digest));
+    let rest = scripted_stops(&mut sim);
+    assert_eq!(rest, scripted_stops(&mut open(&scenario()))[2..]);
 }
 
 #[test]
@@ -255,16 +258,16 @@ fn immediate_trigger_follows_previous_action() {
         [[action]]\nwhen = \"leader elected\"\ndo = \"crash s3\"\n\
         [[action]]\nwhen = \"at once\"\nsay = \"Two are down.\"\nbeat = true\n";
     let mut sim = open(&file::read(text).expect("the file is valid"));
-    assert_eq!(play(&mut sim, 1_000_000), StopReason::PausePoint);
+    assert_eq!(play(&mut sim, 1_000_000), StopReason::ScriptedStop);
     assert_eq!(frame_of(&mut sim).script[1].state, ActionStatus::Pending, "the question is first");
-    assert_eq!(play(&mut sim, 1_000_000), StopReason::PausePoint);
+    assert_eq!(play(&mut sim, 1_000_000), StopReason::ScriptedStop);
     let script = frame_of(&mut sim).script;
     assert_eq!(script[1].state, ActionStatus::Done(123_456));
     assert_eq!(script[2].state, script[3].state);
 }
 
 #[test]
-fn incremental_seek_does_not_stop_at_pause_points() {
+fn incremental_seek_passes_stops() {
     let mut reference = open(&scenario());
     reference.seek(Seek::To(3_000_000), u32::MAX);
     let mut sim = open(&scenario());
@@ -279,21 +282,21 @@ fn look_ahead_leaves_run_unchanged() {
     let mut run = scenario();
     let mut sim = open(&run);
     let mut points = Vec::new();
-    while let NextPausePoint::At(at_us) = sim.next_pause_point(10_000) {
+    while let NextStop::At(at_us) = sim.next_scripted_stop(10_000) {
         let before = sim.position();
-        assert_eq!(sim.next_pause_point(10_000), NextPausePoint::At(at_us));
+        assert_eq!(sim.next_scripted_stop(10_000), NextStop::At(at_us));
         assert_eq!(sim.position(), before);
-        while sim.seek(Seek::NextPausePoint, 50).stop == StopReason::StepLimit {}
-        points.push((at_us, pause_point(&mut sim).1));
+        while sim.seek(Seek::NextStop, 50).stop == StopReason::StepLimit {}
+        points.push((at_us, scripted_stop(&mut sim).1));
     }
     assert_eq!(points.len(), 4);
     assert!(points.iter().all(|(predicted, actual)| predicted == actual), "{points:?}");
-    assert_eq!(sim.next_pause_point(10_000), NextPausePoint::NoneLeft);
+    assert_eq!(sim.next_scripted_stop(10_000), NextStop::NoneLeft);
 
     sim.seek(Seek::To(0), 10_000);
-    let visited = sim.next_pause_point(1);
-    assert!(matches!(visited, NextPausePoint::At(_)), "a visited pause point needs no look-ahead");
-    assert_eq!(open(&run).next_pause_point(1), NextPausePoint::BeyondLimit);
+    let visited = sim.next_scripted_stop(1);
+    assert!(matches!(visited, NextStop::At(_)), "a visited stop needs no look-ahead");
+    assert_eq!(open(&run).next_scripted_stop(1), NextStop::BeyondLimit);
     run.until_us = 40_000;
-    assert_eq!(open(&run).next_pause_point(10_000), NextPausePoint::Never);
+    assert_eq!(open(&run).next_scripted_stop(10_000), NextStop::Never);
 }

@@ -13,7 +13,7 @@ use crate::pane::Pane;
 use crate::ports::events::input_value;
 use crate::ports::storage::StorageArea;
 use crate::ui::author_text::dir;
-use crate::ui::intent::{Intent, NewPausePoint, PauseEdit, ToolIntent};
+use crate::ui::intent::{Intent, NewStop, PauseEdit, ToolIntent};
 
 const KEY: &str = "synod.pause-form";
 const ANSWER_HINT: &str = "The answer is shown at the last stop of what you do next.";
@@ -25,7 +25,7 @@ fn answer_stops(pane: &Pane) -> Vec<(usize, String)> {
     let is_ahead = |index: &usize| frame.script[*index].state == ActionStatus::Pending;
     let ahead = (0..script.len()).filter(is_ahead);
     let ahead = ahead.take_while(|index| script[*index].question.is_empty());
-    let here = frame.pause_point.filter(|here| {
+    let here = frame.scripted_stop.filter(|here| {
         let stop = &script[*here];
         stop.is_generated() && stop.question.is_empty() && 1 < frame.stops.reached
     });
@@ -34,7 +34,7 @@ fn answer_stops(pane: &Pane) -> Vec<(usize, String)> {
     if let Some(here) = here {
         stops.push((here, format!("Here, and ask one stop earlier: {}", caption(here))));
     }
-    for index in ahead.filter(|index| script[*index].pause_point) {
+    for index in ahead.filter(|index| script[*index].scripted_stop) {
         stops.push((index, caption(index)));
     }
     stops
@@ -42,14 +42,14 @@ fn answer_stops(pane: &Pane) -> Vec<(usize, String)> {
 
 #[derive(Properties, PartialEq)]
 struct PauseFormProps {
-    typed: NewPausePoint,
+    typed: NewStop,
     /// See [`answer_stops`].
     stops: Vec<(usize, String)>,
     notice: Option<AttrValue>,
     intent: Callback<Intent>,
 }
 
-impl NewPausePoint {
+impl NewStop {
     pub(super) fn view(
         &self,
         pane: &Pane,
@@ -143,9 +143,8 @@ fn answer_stop_field(
 fn PauseForm(props: &PauseFormProps) -> Html {
     let PauseFormProps { typed, stops, notice, intent } = props;
     // What is left from the last time must be in view, because it is added too.
-    let had_question = *use_state(|| {
-        *typed != NewPausePoint { caption: typed.caption.clone(), ..NewPausePoint::default() }
-    });
+    let had_question =
+        *use_state(|| *typed != NewStop { caption: typed.caption.clone(), ..NewStop::default() });
     let had_task = *use_state(|| !typed.goal.is_empty() || !typed.hint.is_empty());
     let on_edit = intent.reform(|edit| Intent::Tool(ToolIntent::EditPause(edit)));
     let onsubmit = intent.reform(|event: SubmitEvent| {

@@ -1,14 +1,14 @@
 //! A released link to a slide or a scenario opens the same run at the same moment, unless that run
 //! was corrected. `c90ad958` named a slide by its number, and later releases by its id. If a test of
-//! the numbers fails after a change to a lesson's pause points, add their recorded times to
-//! `PAUSE_POINTS` in the catalog. If a test of the ids fails, give the changed slide a new id, and
+//! the numbers fails after a change to a lesson's stops, add their recorded times to
+//! `STOPS_US` in the catalog. If a test of the ids fails, give the changed slide a new id, and
 //! move the old one to its deck's file in the catalog's `retired/`.
 //!
 //! A line of a fixture has the final `digest` of a run. For a `slide` of a `deck`, `moments` has
 //! the time and the digest that the page showed for `&pause=0`, `&pause=1` and so on. `values`
 //! has them for `&pause=1` with each other value of its slider. A `scenario` may have the times of
-//! its pause points, and a `link` to one `moment`. `last_stop` has the number for `&stop=` of a slide's
-//! last stop, and its moment. `added_pause` has the number and the time of a pause point that a
+//! its scripted stops, and a `link` to one `moment`. `last_stop` has the number for `&stop=` of a slide's
+//! last stop, and its moment. `added_pause` has the number and the time of a scripted stop that a
 //! release added to an earlier slide.
 //!
 //! `594f76a2-changes.jsonl` has the `link` that Share gave for a slide with `&then=`, the `moments` of
@@ -30,14 +30,14 @@ use super::{
     assert_equal_results, current_digest, expected, fixtures, is_uncorrected, play, sample, text,
 };
 
-pub(super) const PAUSE_POINTS_C90AD958: &str = include_str!("c90ad958-pause-points.jsonl");
-pub(super) const PAUSE_POINTS_6C36164C: &str = include_str!("6c36164c-pause-points.jsonl");
-pub(super) const PAUSE_POINTS_C3476A0C: &str = include_str!("c3476a0c-pause-points.jsonl");
-pub(super) const PAUSE_POINTS_594F76A2: &str = include_str!("594f76a2-pause-points.jsonl");
-pub(super) const PAUSE_POINTS_4B165C9D: &str = include_str!("4b165c9d-pause-points.jsonl");
-pub(super) const PAUSE_POINTS_8B373B7D: &str = include_str!("8b373b7d-pause-points.jsonl");
-pub(super) const PAUSE_POINTS_20E97747: &str = include_str!("20e97747-pause-points.jsonl");
-pub(super) const PAUSE_POINTS_7D0A0F5B: &str = include_str!("7d0a0f5b-pause-points.jsonl");
+pub(super) const STOPS_C90AD958: &str = include_str!("c90ad958-pause-points.jsonl");
+pub(super) const STOPS_6C36164C: &str = include_str!("6c36164c-pause-points.jsonl");
+pub(super) const STOPS_C3476A0C: &str = include_str!("c3476a0c-pause-points.jsonl");
+pub(super) const STOPS_594F76A2: &str = include_str!("594f76a2-pause-points.jsonl");
+pub(super) const STOPS_4B165C9D: &str = include_str!("4b165c9d-pause-points.jsonl");
+pub(super) const STOPS_8B373B7D: &str = include_str!("8b373b7d-pause-points.jsonl");
+pub(super) const STOPS_20E97747: &str = include_str!("20e97747-pause-points.jsonl");
+pub(super) const STOPS_7D0A0F5B: &str = include_str!("7d0a0f5b-pause-points.jsonl");
 /// For each `deck`, the `ids` of the slides that `&slide=1`, `&slide=2` and so on opened.
 pub(super) const SLIDE_NUMBERS_20E97747: &str = include_str!("20e97747-slide-numbers.jsonl");
 pub(super) const CHANGES_594F76A2: &str = include_str!("594f76a2-changes.jsonl");
@@ -46,14 +46,14 @@ pub(super) const CHANGES_594F76A2: &str = include_str!("594f76a2-changes.jsonl")
 fn recorded(field: &'static str) -> impl Iterator<Item = Value> {
     let is_same = |it: &Value| it["digest"].as_str().is_none_or(|it| current_digest(it) == it);
     let files = [
-        PAUSE_POINTS_C90AD958,
-        PAUSE_POINTS_6C36164C,
-        PAUSE_POINTS_C3476A0C,
-        PAUSE_POINTS_594F76A2,
-        PAUSE_POINTS_4B165C9D,
-        PAUSE_POINTS_8B373B7D,
-        PAUSE_POINTS_20E97747,
-        PAUSE_POINTS_7D0A0F5B,
+        STOPS_C90AD958,
+        STOPS_6C36164C,
+        STOPS_C3476A0C,
+        STOPS_594F76A2,
+        STOPS_4B165C9D,
+        STOPS_8B373B7D,
+        STOPS_20E97747,
+        STOPS_7D0A0F5B,
     ];
     let all = files.into_iter().flat_map(fixtures);
     all.filter(move |it| it.get(field).is_some() && is_same(it)).map(|mut it| {
@@ -91,7 +91,7 @@ fn open(deck: &Deck, link: &str) -> Option<Simulation> {
     Some(sim)
 }
 
-/// The moments of links to one slide, which are in the order of their pause points.
+/// The moments of links to one slide, which are in the order of their stops.
 ///
 /// The long tier opens the run again for each link. The default tier goes on from the last one.
 fn moments(deck: &Deck, links: impl Iterator<Item = String>) -> Vec<Value> {
@@ -99,8 +99,8 @@ fn moments(deck: &Deck, links: impl Iterator<Item = String>) -> Vec<Value> {
     let mut moments = Vec::new();
     for link in links {
         let target = Target::find(deck, &Place::parse(&link)).unwrap().moment;
-        // A time counts the pause points of its instant from the start of the run.
-        let goes_on = matches!(target, Moment::PausePoint(_)) && !test_tier::is_long();
+        // A time counts the stops of its instant from the start of the run.
+        let goes_on = matches!(target, Moment::ScriptedStop(_)) && !test_tier::is_long();
         if goes_on && let Some(sim) = &mut played {
             target.seek(sim);
         } else {
@@ -111,7 +111,7 @@ fn moments(deck: &Deck, links: impl Iterator<Item = String>) -> Vec<Value> {
     moments
 }
 
-/// The link to a pause point of a fixture's slide.
+/// The link to a stop of a fixture's slide.
 fn slide_link(fixture: &Value, pause: usize) -> String {
     let slide = fixture["slide"].as_str().map_or(fixture["slide"].to_string(), str::to_owned);
     format!("#deck={}&slide={slide}&pause={pause}", text(fixture, "deck"))
@@ -141,7 +141,7 @@ fn slides_keep_their_moments() {
 #[test]
 #[ignore = "slow: plays the released slides with code"]
 fn slides_with_code_keep_their_moments() {
-    // Its 25 servers take long, and `added_pause_points_keep_their_times` plays them.
+    // Its 25 servers take long, and `added_stops_keep_their_times` plays them.
     let is_played = |fixture: &Value| test_tier::is_long() || fixture["slide"] != "fan-out";
     assert_same_moments(recorded("moments").filter(has_code).filter(is_played));
 }
@@ -197,7 +197,7 @@ fn numbers_keep_their_slides() {
 /// A user's deck can name any scenario.
 #[test]
 #[ignore = "slow: plays many scenarios"]
-fn numbered_pause_points_keep_their_times() {
+fn numbered_stops_keep_their_times() {
     // The scenarios with a link are those of that release's lessons.
     let is_played = |fixture: &Value| test_tier::is_long() || fixture.get("link").is_some();
     assert_equal_results(recorded("pause_points_us").filter(is_played), |fixture| {
@@ -226,7 +226,7 @@ fn scenario_links_keep_their_moments() {
 
 #[test]
 #[ignore = "slow: plays slides with code"]
-fn added_pause_points_keep_their_times() {
+fn added_stops_keep_their_times() {
     assert_equal_results(recorded("added_pause"), |fixture| {
         let (number, at_us): (usize, u64) =
             serde_json::from_value(fixture["added_pause"].clone()).unwrap();
