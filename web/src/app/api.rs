@@ -8,7 +8,7 @@ use yew::Callback;
 use yew::html::Scope;
 
 use super::{App, Msg, stress_scene, tick};
-use crate::ports::api::{Api, Getters, Outcome, Reply, Request};
+use crate::ports::api::{Api, Getters, Reply, Request, RequestResult};
 use crate::ports::frames;
 use crate::session::intervention::Intervention;
 use crate::ui::effect::Effects;
@@ -82,7 +82,7 @@ pub(super) fn install(link: &Scope<App>) -> Api {
 }
 
 pub(super) fn resolve(reply: &Reply, result: Result<(), String>) {
-    reply.answer(&Outcome::from(result));
+    reply.answer(&RequestResult::from(result));
 }
 
 impl App {

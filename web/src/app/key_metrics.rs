@@ -5,14 +5,14 @@ use view_model::{Metrics, rounded_duration};
 use yew::{Html, classes, html};
 
 /// One metric of one run.
-struct Figure {
+struct KeyMetric {
     label: &'static str,
     /// None if the run has nothing to measure yet.
     number: Option<u64>,
     text: String,
 }
 
-impl Figure {
+impl KeyMetric {
     fn count(label: &'static str, count: u32) -> Self {
         Self { label, number: Some(count.into()), text: count.to_string() }
     }
@@ -22,22 +22,22 @@ impl Figure {
     }
 }
 
-fn figures(metrics: &Metrics) -> [Figure; 5] {
+fn figures(metrics: &Metrics) -> [KeyMetric; 5] {
     let last_outage_us = metrics.leader.map(|leader| leader.last_outage_us);
     [
-        Figure::count("Completed", metrics.requests.succeeded),
-        Figure::time("p99 latency", metrics.requests.p99_us.map(u64::from)),
-        Figure::time("Last outage", last_outage_us.filter(|us| 0 < *us)),
-        Figure::count("Messages", metrics.messages()),
-        Figure::count("fsyncs", metrics.disk_writes),
+        KeyMetric::count("Completed", metrics.requests.succeeded),
+        KeyMetric::time("p99 latency", metrics.requests.p99_us.map(u64::from)),
+        KeyMetric::time("Last outage", last_outage_us.filter(|us| 0 < *us)),
+        KeyMetric::count("Messages", metrics.messages()),
+        KeyMetric::count("fsyncs", metrics.disk_writes),
     ]
 }
 
 /// The chart of one run. Each metric has one scale for all `compared` runs, and recedes while they
 /// agree in it.
 pub(super) fn view<'a>(metrics: &Metrics, compared: impl Iterator<Item = &'a Metrics>) -> Html {
-    let compared: Vec<[Figure; 5]> = compared.map(figures).collect();
-    let column = |(index, figure): (usize, Figure)| {
+    let compared: Vec<[KeyMetric; 5]> = compared.map(figures).collect();
+    let column = |(index, figure): (usize, KeyMetric)| {
         let peers = || compared.iter().map(|run| &run[index]);
         let is_equal = peers().all(|it| it.text == figure.text);
         let largest = peers().filter_map(|it| it.number).max().unwrap_or(0).max(1);

@@ -53,13 +53,13 @@ pub(crate) struct Reply(Function);
 
 /// The result of a request that may fail.
 #[derive(Serialize)]
-pub(crate) struct Outcome {
+pub(crate) struct RequestResult {
     pub(crate) ok: bool,
     /// The error, as a message for the user.
     pub(crate) error: Option<String>,
 }
 
-impl From<Result<(), String>> for Outcome {
+impl From<Result<(), String>> for RequestResult {
     fn from(result: Result<(), String>) -> Self {
         Self { ok: result.is_ok(), error: result.err() }
     }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use catalog::batch::{Batch, Outcome};
+use catalog::batch::{Batch, Measurements};
 use catalog::job::JobProgress;
 use yew::{Html, html};
 
@@ -10,7 +10,7 @@ use yew::{Html, html};
 pub(crate) struct BatchProgress<B> {
     pub(crate) batch: Rc<B>,
     /// The index and outcome of each finished run.
-    pub(crate) outcomes: Vec<(usize, Outcome)>,
+    pub(crate) outcomes: Vec<(usize, Measurements)>,
     pub(crate) running: bool,
 }
 

@@ -3,7 +3,7 @@
 use std::ffi::OsString;
 use std::io::{self, Write};
 
-use catalog::experiment::{Experiment, ExperimentRequest, Measure, Results};
+use catalog::experiment::{ExperimentRequest, Measure, Results, Study};
 use serde_json::{Value, json};
 use system_api::SystemEntry;
 
@@ -50,7 +50,7 @@ pub(crate) struct Options {
 }
 
 impl Options {
-    fn experiment(&self) -> Result<Experiment, String> {
+    fn experiment(&self) -> Result<Study, String> {
         let is_custom = self.delay.is_some() || self.fsync.is_some();
         let topology = self.topology.as_deref().unwrap_or(if is_custom { "own" } else { "zones" });
         let [delay, fsync, seeds, pause] = [&self.delay, &self.fsync, &self.seeds, &self.pause]
@@ -58,7 +58,7 @@ impl Options {
         let (question, system, network) =
             (self.name.to_lowercase(), self.system.name.to_owned(), topology.to_owned());
         let request = ExperimentRequest { question, system, network, delay, fsync, seeds, pause };
-        Experiment::new(&request)
+        Study::new(&request)
     }
 }
 
@@ -83,7 +83,7 @@ pub(crate) fn experiment(options: &Options, out: &mut dyn Write) -> Result<(), F
 }
 
 /// A row has the columns of the CSV, so that both formats share their names and units.
-fn results_json(experiment: &Experiment, results: &Results) -> Value {
+fn results_json(experiment: &Study, results: &Results) -> Value {
     let csv = experiment.csv(&results.rows);
     let mut lines = csv.lines().map(|line| line.split(','));
     let names: Vec<&str> = lines.next().into_iter().flatten().collect();
@@ -96,11 +96,7 @@ fn results_json(experiment: &Experiment, results: &Results) -> Value {
     json!({ "rows": rows, "assumptions": experiment.assumptions, "conclusion": results.conclusion })
 }
 
-fn write_results(
-    experiment: &Experiment,
-    results: &Results,
-    out: &mut dyn Write,
-) -> io::Result<()> {
+fn write_results(experiment: &Study, results: &Results, out: &mut dyn Write) -> io::Result<()> {
     let tolerance = experiment.varies_tolerance();
     let labels = |measures: &'static [Measure]| measures.iter().map(|it| it.label.to_owned());
     let header =

@@ -14,7 +14,7 @@ use clap::builder::Resettable;
 use run_format::duration::show_us;
 use serde_json::{Value, json};
 use system_api::SystemEntry;
-use verify::fuzz::{Count, FuzzFailure, Fuzzer, Outcome, Report};
+use verify::fuzz::{Count, FuzzFailure, FuzzRun, Fuzzer, Report};
 
 use self::check::CheckOptions;
 use self::excused::ExcusedRuns;
@@ -135,7 +135,7 @@ pub(crate) fn fuzz(options: &Options, out: &mut dyn Write) -> Result<u8, Failure
         let (runs, failed, rate) = (report.runs, report.failed, progress.rate(report.runs));
         format!("{runs} of {seeds} seeds, {failed} failed, {rate} seeds/s")
     };
-    let consume = |outcome: Result<Outcome, String>| {
+    let consume = |outcome: Result<FuzzRun, String>| {
         let outcome = match outcome {
             Ok(outcome) => outcome,
             Err(reason) => return ControlFlow::Break(Failure::Input(reason)),
@@ -216,7 +216,7 @@ fn report_json(
 }
 
 fn write_violation(
-    outcome: &Outcome,
+    outcome: &FuzzRun,
     violation: &FuzzFailure,
     out: &mut dyn Write,
 ) -> io::Result<()> {

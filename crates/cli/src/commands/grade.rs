@@ -30,7 +30,7 @@ use self::assignment::Assignment;
 use self::feedback::Feedback;
 use self::results::{Grade, StepResult, Verdict};
 use self::submissions::Submission;
-use self::worker::{Interruption, Job, Outcome};
+use self::worker::{Interruption, Job, WorkerResult};
 use crate::base::{Failure, is_dash};
 use crate::input::node::exercise;
 use crate::input::node::seeds::{Seeds, request, warn_if_ignored};
@@ -240,7 +240,10 @@ impl<'a> Class<'a> {
         advance: &mut dyn FnMut(u32, Option<u32>),
     ) -> StepResult<'a> {
         let outcome = if let Some(error) = submission.error.clone() {
-            Outcome { interruption: Some(Interruption::Error(error)), ..Outcome::default() }
+            WorkerResult {
+                interruption: Some(Interruption::Error(error)),
+                ..WorkerResult::default()
+            }
         } else {
             let job = self.options.job(submission, self.exercise, step);
             worker::run(&job, &self.options.limits, advance)

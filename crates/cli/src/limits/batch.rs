@@ -4,7 +4,7 @@ use std::num::NonZero;
 use std::ops::{ControlFlow, Range};
 use std::thread;
 
-use catalog::batch::{Batch, Outcome};
+use catalog::batch::{Batch, Measurements};
 use rayon::prelude::{IntoParallelIterator, ParallelIterator};
 
 use crate::limits::{code_time, threads};
@@ -53,7 +53,7 @@ impl Jobs {
     }
 
     /// The outcomes of all runs of a batch, with their indices.
-    pub(crate) fn play(self, batch: &dyn Batch) -> Vec<(usize, Outcome)> {
+    pub(crate) fn play(self, batch: &dyn Batch) -> Vec<(usize, Measurements)> {
         let runs = batch.runs() as u64;
         code_time::plan_runs(runs);
         let (mut progress, mut outcomes) = (Progress::new(Some(runs)), Vec::new());

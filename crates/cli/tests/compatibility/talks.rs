@@ -9,7 +9,7 @@
 
 use catalog::decks::Runs;
 use catalog::decks::stops::Walk;
-use run_format::deck::{self, Card, Content, Deck, Figure, Slide, StopRef};
+use run_format::deck::{self, Card, ConceptFigure, Content, Deck, Slide, StopRef};
 use serde_json::{Value, json};
 
 use super::corrections::GENERATED_STOPS;
@@ -106,7 +106,7 @@ fn cards_keep_their_picture_figure_and_playground() {
         assert_eq!(card(&deck, "what-we-saw").picture, Some(picture));
 
         let deck = linked_deck(text(&named(TALKS_4B165C9D, "named-scenario-and-cards"), source));
-        assert_eq!(card(&deck, "three-roles").figure, Some(Figure::RaftRoles));
+        assert_eq!(card(&deck, "three-roles").figure, Some(ConceptFigure::RaftRoles));
         assert_eq!(card(&deck, "try-it").playground, "raft");
     }
 }

@@ -3,7 +3,7 @@
 use run_format::SavedRun;
 use scene::Window;
 use synod_playback::{OpensAt, Seek, Simulation};
-use verify::fuzz::{Fuzzer, Outcome, Report};
+use verify::fuzz::{FuzzRun, Fuzzer, Report};
 use verify::model_check::{Bounds, ModelChecker};
 use view_model::Selection;
 
@@ -49,8 +49,8 @@ fn model_check_skips_expected_violation() {
 #[ignore = "slow: shrinks runs, or replays their variants"]
 fn fuzzer_shrinks_to_unexpected_violation() {
     let fuzzer = Fuzzer::of::<Echo>(&[], &[]);
-    let outcomes: Vec<Outcome> = (0..40).map(|seed| (fuzzer.run)(seed, None)).collect();
-    let has = |it: &Outcome, command| it.run.interventions.iter().any(|it| it.command == command);
+    let outcomes: Vec<FuzzRun> = (0..40).map(|seed| (fuzzer.run)(seed, None)).collect();
+    let has = |it: &FuzzRun, command| it.run.interventions.iter().any(|it| it.command == command);
     let runs = |command| outcomes.iter().filter(|it| has(it, command)).count() as u64;
     let mut report = Report::new(&[], &[]);
     outcomes.iter().for_each(|outcome| report.add(outcome));

@@ -163,7 +163,7 @@ pub enum FaultProfile {
 
 /// The result of a fuzz run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Outcome {
+pub struct FuzzRun {
     /// The seed.
     pub seed: u64,
     /// The run, up to the violation if there is one.
@@ -231,13 +231,13 @@ pub const LINEARIZABILITY: &str = "Linearizability";
 
 /// Executes the run of a seed with fixed settings, or says what is wrong with them.
 pub type RunWith =
-    fn(seed: u64, bug: Option<&str>, settings: &[Setting]) -> Result<Outcome, String>;
+    fn(seed: u64, bug: Option<&str>, settings: &[Setting]) -> Result<FuzzRun, String>;
 
 /// The fuzzing functions of a system.
 #[derive(Clone, Copy, Debug)]
 pub struct Fuzzer {
     /// Executes the run of a seed, with an injected bug if one is named.
-    pub run: fn(seed: u64, bug: Option<&str>) -> Outcome,
+    pub run: fn(seed: u64, bug: Option<&str>) -> FuzzRun,
     /// See [`run_with`].
     pub run_with: RunWith,
     /// Shrinks a run that violates this property.

@@ -9,11 +9,11 @@ pub trait Batch: Sync {
     /// The number of runs.
     fn runs(&self) -> usize;
     /// Plays the run with this index.
-    fn play(&self, index: usize) -> Outcome;
+    fn play(&self, index: usize) -> Measurements;
 }
 
 /// The measurements of one run. A value is `None` if there was nothing to measure.
-pub type Outcome = Vec<Option<u64>>;
+pub type Measurements = Vec<Option<u64>>;
 
 const SEEDS_MAX: usize = 10_000;
 
@@ -45,7 +45,7 @@ pub struct Spread {
 impl Spread {
     /// The spread of one measure in the outcomes of these runs, if any has a value for it.
     pub fn of<'a>(
-        outcomes: impl IntoIterator<Item = &'a (usize, Outcome)>,
+        outcomes: impl IntoIterator<Item = &'a (usize, Measurements)>,
         measure: usize,
     ) -> Option<Self> {
         let values = outcomes.into_iter().filter_map(|(index, it)| Some((it[measure]?, *index)));

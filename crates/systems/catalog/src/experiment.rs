@@ -5,7 +5,7 @@ use run_format::SavedRun;
 use run_format::duration::{parse_us, show_us};
 use system_api::SystemEntry;
 
-use crate::batch::{Batch, Outcome, Spread, Unit, column_and_seed, parse_seeds};
+use crate::batch::{Batch, Measurements, Spread, Unit, column_and_seed, parse_seeds};
 use crate::settings::{defaults, is_size, set};
 use crate::{metrics_at, open_valid};
 
@@ -26,7 +26,7 @@ pub struct Question {
     /// Whether the experiment takes a pause length.
     pub has_pause: bool,
     /// The error is the feature that the system lacks.
-    build: fn(&Setup) -> Result<Experiment, &'static str>,
+    build: fn(&Setup) -> Result<Study, &'static str>,
 }
 
 /// All questions.
@@ -55,7 +55,7 @@ struct Setup {
 
 /// An experiment with all its runs.
 #[derive(Clone, Debug)]
-pub struct Experiment {
+pub struct Study {
     /// The independent variables: `Servers`.
     pub factors: &'static [Measure],
     /// The metrics of each run.
@@ -69,7 +69,7 @@ pub struct Experiment {
     pause_us: u64,
     /// Adds the faults that depend on the seed.
     add_faults: fn(&mut SavedRun, &[u64]),
-    measure_run: fn(&SavedRun) -> Outcome,
+    measure_run: fn(&SavedRun) -> Measurements,
     /// Marks the recommended rows, and returns the conclusion.
     recommend: fn(&Self, &mut [Row]) -> Option<String>,
 }
@@ -161,7 +161,7 @@ pub struct ExperimentRequest {
     pub pause: String,
 }
 
-impl Experiment {
+impl Study {
     /// Validates a request. The error is a message for the user.
     pub fn new(request: &ExperimentRequest) -> Result<Self, String> {
         let ExperimentRequest { question, system, network, delay, fsync, seeds, pause } = request;
@@ -199,7 +199,7 @@ impl Experiment {
     }
 
     /// Aggregates the outcomes of the finished runs, each given with its index.
-    pub fn results(&self, outcomes: &[(usize, Outcome)]) -> Results {
+    pub fn results(&self, outcomes: &[(usize, Measurements)]) -> Results {
         let row = |(index, variant): (usize, &Variant)| {
             let in_row = outcomes.iter().filter(|(run, _)| run % self.variants.len() == index);
             let row_outcomes: Vec<_> = in_row.collect();
@@ -230,12 +230,12 @@ impl Experiment {
     }
 }
 
-impl Batch for Experiment {
+impl Batch for Study {
     fn runs(&self) -> usize {
         self.variants.len() * self.seeds
     }
 
-    fn play(&self, index: usize) -> Outcome {
+    fn play(&self, index: usize) -> Measurements {
         (self.measure_run)(&self.run(index))
     }
 }

@@ -8,8 +8,8 @@
 use exercises::CheckJob;
 use serde::{Deserialize, Serialize};
 
-use crate::batch::{Batch, Outcome};
-use crate::experiment::{Experiment, ExperimentRequest};
+use crate::batch::{Batch, Measurements};
+use crate::experiment::{ExperimentRequest, Study};
 use crate::model_check::{ModelCheck, ModelCheckProgress, ModelCheckRequest};
 use crate::seeds::{Seeds, SeedsRequest};
 use system_api::in_part;
@@ -37,7 +37,7 @@ pub enum JobProgress {
     /// The totals of a model check.
     ModelCheck(ModelCheckProgress),
     /// The index and outcome of each run that has finished since the previous message.
-    Batch(Vec<(usize, Outcome)>),
+    Batch(Vec<(usize, Measurements)>),
     /// The state of the checks of a user's node.
     Checks {
         /// For [`exercises::Report::from_json`].
@@ -87,7 +87,7 @@ impl Job {
             Request::Experiment(request) => in_part!(
                 tools,
                 fn experiment_job() -> Start<ExperimentRequest> {
-                    |request| Ok(BatchRuns::boxed(Experiment::new(request)?))
+                    |request| Ok(BatchRuns::boxed(Study::new(request)?))
                 }
             )
             .map(|start| start(request)),

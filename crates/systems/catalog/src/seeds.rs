@@ -5,7 +5,7 @@ use scene::Window;
 use serde::{Deserialize, Serialize};
 use view_model::MetricRow;
 
-use crate::batch::{Batch, Outcome, Spread, Unit, column_and_seed};
+use crate::batch::{Batch, Measurements, Spread, Unit, column_and_seed};
 use crate::{metrics_at, open_valid};
 
 /// One or two runs, each played to its `until_us` with the seeds from 1 on.
@@ -59,7 +59,7 @@ impl Seeds {
     }
 
     /// The metrics of each run over the finished seeds, without those that no seed measured.
-    pub fn spreads(&self, outcomes: &[(usize, Outcome)]) -> Vec<Vec<MetricSpread>> {
+    pub fn spreads(&self, outcomes: &[(usize, Measurements)]) -> Vec<Vec<MetricSpread>> {
         let run_spreads = |(index, run): (usize, &SavedRun)| {
             let run_outcomes =
                 outcomes.iter().filter(|(run_index, _)| run_index % self.runs.len() == index);
@@ -81,7 +81,7 @@ impl Batch for Seeds {
         self.runs.len() * self.seeds
     }
 
-    fn play(&self, index: usize) -> Outcome {
+    fn play(&self, index: usize) -> Measurements {
         let (column, seed) = column_and_seed(index, self.runs.len());
         let run = SavedRun { seed, ..self.runs[column].clone() };
         let metrics = metrics_at(&mut open_valid(&run), run.until_us);

@@ -4,9 +4,7 @@ use playback::Seek;
 use run_format::file;
 use synod_catalog::SYSTEMS;
 use synod_catalog::batch::{Batch, Spread};
-use synod_catalog::experiment::{
-    Annotation, Experiment, ExperimentRequest, QUESTIONS, Results, Row,
-};
+use synod_catalog::experiment::{Annotation, ExperimentRequest, QUESTIONS, Results, Row, Study};
 use synod_catalog::job::{Job, JobProgress, Request};
 use view_model::ActionStatus;
 
@@ -20,8 +18,8 @@ fn request_of(fields: &str) -> ExperimentRequest {
     ExperimentRequest { question, system, network, delay, fsync, seeds, pause }
 }
 
-fn experiment_of(fields: &str) -> Result<Experiment, String> {
-    Experiment::new(&request_of(fields))
+fn experiment_of(fields: &str) -> Result<Study, String> {
+    Study::new(&request_of(fields))
 }
 
 fn results(request: &str) -> Results {

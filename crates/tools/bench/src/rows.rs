@@ -34,10 +34,10 @@ const WASM_CHECK_RATIO_MIN: f64 = 2.0;
 const GROWTH_MAX: f64 = 12.0;
 const SECOND_US: u64 = 1_000_000;
 
-type Outcome = Result<(), String>;
+type RowResult = Result<(), String>;
 
 /// Measures and prints every row.
-pub(crate) fn print_all(scale: Scale) -> Outcome {
+pub(crate) fn print_all(scale: Scale) -> RowResult {
     // First, before other work has used and freed memory.
     let mut long_run = LongRun::play();
     let mut wasm = WasmHost::start()?;
@@ -111,7 +111,7 @@ fn same_work() {
     );
 }
 
-fn throughput(scale: Scale, wasm: &mut WasmHost) -> Outcome {
+fn throughput(scale: Scale, wasm: &mut WasmHost) -> RowResult {
     // The first round is a warm-up.
     measure_round(scale, wasm)?;
     let rounds = (0..scale.rounds).map(|_| measure_round(scale, wasm));
@@ -162,7 +162,7 @@ fn measure_round(scale: Scale, wasm: &mut WasmHost) -> Result<[f64; 5], String> 
     Ok([raft_rs, simulator, full, bare_wasm, full_wasm].map(|elapsed| float(seconds) / elapsed))
 }
 
-fn seek_latency(scale: Scale, long_run: &mut LongRun, wasm: &mut WasmHost) -> Outcome {
+fn seek_latency(scale: Scale, long_run: &mut LongRun, wasm: &mut WasmHost) -> RowResult {
     let (seeks, steps_back) = long_run.time_seeks(scale.seeks);
     let name = "seek or step back in an hour of job A, native, p99";
     print_row(name, "", &format_latencies(&seeks, &steps_back), None);
@@ -198,7 +198,7 @@ fn memory(long_run: &LongRun) {
     );
 }
 
-fn why_latency(wasm: &mut WasmHost) -> Outcome {
+fn why_latency(wasm: &mut WasmHost) -> RowResult {
     let response = wasm.request("why")?;
     let (answer_ms, test_ms) = (number(&response, 0)? / 1e3, number(&response, 1)? / 1e3);
     let incomplete = number(&response, 2)?;
@@ -360,7 +360,7 @@ fn compare_checkers(scale: Scale, model: &str, (scope, times): (Scope, u32), rat
     print_ratio(&name, ratio_min, "states per CPU second", [&synod, &baseline]);
 }
 
-fn model_check_in_wasm(scale: Scale, wasm: &mut WasmHost) -> Outcome {
+fn model_check_in_wasm(scale: Scale, wasm: &mut WasmHost) -> RowResult {
     let (mut synod, mut baseline) = (Vec::new(), Vec::new());
     for _ in 0..scale.rounds {
         let mut states = 0;
@@ -378,7 +378,7 @@ fn model_check_in_wasm(scale: Scale, wasm: &mut WasmHost) -> Outcome {
     Ok(())
 }
 
-fn same_digests(wasm: &mut WasmHost) -> Outcome {
+fn same_digests(wasm: &mut WasmHost) -> RowResult {
     let native = write_digests()?;
     let in_wasm = wasm.request("digests")?;
     let differ: Vec<&str> = native

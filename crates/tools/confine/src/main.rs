@@ -20,7 +20,7 @@ use walrus::{FunctionKind, Module, ModuleConfig};
 const EXPORTS: [&str; 4] = ["memory", "reserve", "execute", "address"];
 const COMPRESSION_LEVEL: u8 = 9;
 
-type Outcome = Result<(), Box<dyn Error>>;
+type ToolResult = Result<(), Box<dyn Error>>;
 
 fn main() -> ExitCode {
     let arguments: Vec<PathBuf> = env::args_os().skip(1).map(PathBuf::from).collect();
@@ -37,7 +37,7 @@ fn main() -> ExitCode {
     }
 }
 
-fn confine(input: &Path, output: &Path) -> Outcome {
+fn confine(input: &Path, output: &Path) -> ToolResult {
     let mut config = ModuleConfig::new();
     config.generate_name_section(false).generate_producers_section(false);
     let mut module = config.parse_file(input)?;
@@ -50,7 +50,7 @@ fn confine(input: &Path, output: &Path) -> Outcome {
 
 /// Removes what `wasm-bindgen` has added for its own command, which does not process this module:
 /// exports, custom sections, and the hash after each name.
-fn keep_only_interface(module: &mut Module) -> Outcome {
+fn keep_only_interface(module: &mut Module) -> ToolResult {
     let exports: Vec<_> = module.exports.iter().cloned().collect();
     exports.iter().for_each(|export| module.exports.delete(export.id()));
     for name in EXPORTS {
@@ -64,7 +64,7 @@ fn keep_only_interface(module: &mut Module) -> Outcome {
     Ok(())
 }
 
-fn replace_imports_by_traps(module: &mut Module) -> Outcome {
+fn replace_imports_by_traps(module: &mut Module) -> ToolResult {
     let imported = module.funcs.iter().filter(|it| matches!(it.kind, FunctionKind::Import(_)));
     for function in imported.map(walrus::Function::id).collect::<Vec<_>>() {
         module.replace_imported_func(function, |(body, _)| {

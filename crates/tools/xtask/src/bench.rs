@@ -8,7 +8,7 @@ mod turns;
 
 use std::path::{Path, PathBuf};
 
-use self::page_rows::{Figure, ROWS, Row};
+use self::page_rows::{Quantity, ROWS, Row};
 use self::turns::{Turns, median};
 use crate::pages::Pages;
 use crate::release::NATIVE_PROFILE;
@@ -84,11 +84,11 @@ fn line(name: &str, limit: &str, measured: &str, is_met: Option<bool>) -> String
 fn page_line(row: &Row, values: &[Vec<f64>]) -> String {
     let own = median(&values[0]);
     match (row.figure, values.get(1)) {
-        (Figure::AtMost(_, limit, unit), _) => {
+        (Quantity::AtMost(_, limit, unit), _) => {
             line(row.name, &format!("{limit} {unit}"), &format!("{own} {unit}"), Some(own <= limit))
         }
-        (Figure::Time(..), None) => line(row.name, "", &format!("{own} ms"), None),
-        (Figure::Time(..), Some(other)) => {
+        (Quantity::Time(..), None) => line(row.name, "", &format!("{own} ms"), None),
+        (Quantity::Time(..), Some(other)) => {
             let ratios: Vec<f64> =
                 values[0].iter().zip(other).map(|(own, other)| own / other).collect();
             let ratio = median(&ratios);
@@ -119,14 +119,14 @@ fn judge(printed: &[String]) -> TaskResult {
 mod tests {
     use super::*;
 
-    fn passes(figure: Figure, values: &[Vec<f64>]) -> bool {
+    fn passes(figure: Quantity, values: &[Vec<f64>]) -> bool {
         let row = Row { name: "row", command: &[], figure };
         judge(&[page_line(&row, values)]).is_ok()
     }
 
     #[test]
     fn time_is_judged_only_against_another_build() {
-        let time = Figure::Time("ms", 1.0);
+        let time = Quantity::Time("ms", 1.0);
         assert!(passes(time, &[vec![900.0; 3]]));
         assert!(passes(time, &[vec![10.0, 30.0, 11.0], vec![10.0; 3]]), "one slow turn is noise");
         assert!(!passes(time, &[vec![20.0, 30.0, 11.0], vec![10.0; 3]]));
@@ -134,7 +134,7 @@ mod tests {
 
     #[test]
     fn size_is_judged_alone() {
-        let size = Figure::AtMost("mb", 200.0, "MB");
+        let size = Quantity::AtMost("mb", 200.0, "MB");
         assert!(passes(size, &[vec![200.0; 3], vec![1.0; 3]]));
         assert!(!passes(size, &[vec![201.0; 3]]));
     }

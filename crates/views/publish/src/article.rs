@@ -11,7 +11,7 @@ use std::cell::Cell;
 
 use catalog::decks::{self, Runs, slider::SliderRuns};
 use maud::{Markup, html};
-use run_format::deck::{Card, Content, Deck, Figure, ShownCode, Slide};
+use run_format::deck::{Card, ConceptFigure, Content, Deck, ShownCode, Slide};
 use view_model::Pseudocode;
 
 use self::prose::Prose;
@@ -148,7 +148,7 @@ impl Writer<'_> {
     }
 
     /// The still pictures of a card's figure, side by side.
-    fn cases(&self, figure: Figure) -> Markup {
+    fn cases(&self, figure: ConceptFigure) -> Markup {
         html! {
             div.cases {
                 @for case in crate::figure::cases(figure) {

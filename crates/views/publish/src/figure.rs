@@ -4,7 +4,7 @@ pub mod picture;
 pub mod roles;
 pub mod state;
 
-use run_format::deck::Figure;
+use run_format::deck::ConceptFigure;
 
 use self::state::FigureState;
 use crate::player::PRINT_THEME;
@@ -20,7 +20,7 @@ pub struct Case {
 }
 
 /// A figure for paper. One of quorums has the case that is safe, and then one that is not.
-pub fn cases(figure: Figure) -> Vec<Case> {
+pub fn cases(figure: ConceptFigure) -> Vec<Case> {
     let Some(states) = FigureState::new(figure).zip(FigureState::counterexample(figure)) else {
         let svg = roles::document(&PRINT_THEME);
         return vec![Case { svg, conclusion: roles::CONCLUSION.to_owned(), reason: String::new() }];

@@ -5,7 +5,7 @@ mod stack;
 
 use std::ops::Range;
 
-use catalog::decks::slider::Outcome;
+use catalog::decks::slider::SliderEnding;
 use catalog::decks::stops::{Counter, Stop, Walk};
 use catalog::decks::{Runs, scripted_stops_reached, seek_cover, seek_time, tasks, topic};
 use playback::Simulation;
@@ -270,7 +270,7 @@ impl StripChoice {
 /// The strips of the runs with one value of a slider, on the time axis that all values share.
 pub(crate) fn slider_strips(
     runs: &Runs,
-    outcome: &Outcome,
+    outcome: &SliderEnding,
     range_us: &Range<u64>,
     width: f64,
 ) -> Picture {

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use publish::figure::state::{self, Change, FigureState, Quantity, SET_NAMES};
 use publish::figure::{Case, cases};
-use run_format::deck::Figure;
+use run_format::deck::ConceptFigure;
 use yew::{Callback, Html, Properties, Reducible, classes, function_component, html, use_reducer};
 
 use crate::ports::files::image_url;
@@ -112,7 +112,7 @@ fn stepper(quantity: &Quantity, change: &Callback<Change>) -> Html {
 }
 
 /// A figure on its card, with any controls.
-pub(crate) fn on_card(figure: Figure) -> Html {
+pub(crate) fn on_card(figure: ConceptFigure) -> Html {
     match FigureState::new(figure) {
         Some(start) => html! { <LiveFigure key={figure.name()} {start} /> },
         None => html! { <figure class="live-figure is-still">{ picture::roles() }</figure> },
@@ -120,17 +120,17 @@ pub(crate) fn on_card(figure: Figure) -> Html {
 }
 
 /// The picture with which a figure opens, in the colours of the page.
-pub(crate) fn thumbnail(figure: Figure) -> Html {
+pub(crate) fn thumbnail(figure: ConceptFigure) -> Html {
     FigureState::new(figure).map_or_else(picture::roles, |start| picture::live(&start.diagram()))
 }
 
 /// The picture with which a figure opens, as an SVG document.
-pub(crate) fn document(figure: Figure) -> String {
+pub(crate) fn document(figure: ConceptFigure) -> String {
     cases(figure).swap_remove(0).svg
 }
 
 /// A figure for paper.
-pub(crate) fn printed(figure: Figure) -> Html {
+pub(crate) fn printed(figure: ConceptFigure) -> Html {
     let case = |Case { svg, conclusion, reason }| {
         html! {
             <div><img src={image_url(&svg)} alt="" /><p>{ sentences(conclusion, reason) }</p></div>

@@ -2,7 +2,7 @@
 
 pub(crate) mod view;
 
-use catalog::decks::slider::{Outcome, SliderRuns};
+use catalog::decks::slider::{SliderEnding, SliderRuns};
 use catalog::decks::{Runs, scripted_stops_reached, topic};
 use run_format::deck::Slide;
 use view_model::{Frame, Topic};
@@ -20,7 +20,7 @@ pub(crate) struct SliderState {
     /// The setting with its current value, which replaces a title that may have become false.
     pub(super) title: String,
     /// The outcome of each value. Empty until the slider moves.
-    outcomes: Vec<Outcome>,
+    outcomes: Vec<SliderEnding>,
 }
 
 impl SliderState {
@@ -34,7 +34,7 @@ impl SliderState {
         if self.outcomes.is_empty() {
             let outcomes = system_api::in_part!(
                 controls,
-                fn slider_outcomes() -> fn(&SliderRuns) -> Vec<Outcome> {
+                fn slider_outcomes() -> fn(&SliderRuns) -> Vec<SliderEnding> {
                     SliderRuns::outcomes
                 }
             );
@@ -44,7 +44,7 @@ impl SliderState {
     }
 
     /// The outcome, unless it may answer a question that the script is still dealing with.
-    pub(crate) fn shown_outcome(&self, frame: &Frame) -> Option<&Outcome> {
+    pub(crate) fn shown_outcome(&self, frame: &Frame) -> Option<&SliderEnding> {
         let (reached, count) = scripted_stops_reached(frame);
         let has_question = frame.script.iter().any(|action| !action.question.is_empty());
         self.outcomes.get(self.index).filter(|_| !has_question || reached == count)

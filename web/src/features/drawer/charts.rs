@@ -12,7 +12,7 @@ use view_model::{Csv, Series, Signal, Timeline, Unit, format_duration};
 use yew::{Callback, Html, MouseEvent, Properties, classes, function_component, html, use_state};
 
 use self::ink::MARKS;
-use self::plot::{Context, Figure, Plot};
+use self::plot::{Context, Element, Plot};
 use crate::base::{ByAddress, round_to_u64, to_f64};
 use crate::ports::{events, files};
 use crate::session::player::timeline_end_us;
@@ -148,9 +148,9 @@ fn chart(signal: &Signal, context: &Context<'_>, seek: &Callback<MouseEvent>) ->
     }
 }
 
-fn figure(figure: Figure) -> Html {
+fn figure(figure: Element) -> Html {
     match figure {
-        Figure::Stroke { ink, width, dashes, path } => html! {
+        Element::Stroke { ink, width, dashes, path } => html! {
             <path
                 class={ink.class()}
                 d={path}
@@ -158,7 +158,7 @@ fn figure(figure: Figure) -> Html {
                 stroke-dasharray={dashes}
             />
         },
-        Figure::Text { ink, at, anchor, text } => html! {
+        Element::Text { ink, at, anchor, text } => html! {
             <text class={ink.class()} x={number(at.x)} y={number(at.y)} text-anchor={anchor}>
                 { text }
             </text>

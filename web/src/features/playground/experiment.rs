@@ -7,7 +7,7 @@ use yew::{Callback, Html, html};
 use crate::ui::intent::{Intent, PlaygroundIntent};
 
 /// One of the experiments of a playground.
-pub(crate) struct Experiment {
+pub(crate) struct ListedExperiment {
     pub(crate) data: &'static system_api::Experiment,
     /// While **Show me** is on its way to the answer, the number of its step and how many it has.
     pub(crate) progress: Option<(usize, usize)>,
@@ -17,7 +17,7 @@ pub(crate) struct Experiment {
     pub(crate) needs_new_start: bool,
 }
 
-impl Experiment {
+impl ListedExperiment {
     pub(crate) fn view(&self, intent: &Callback<Intent>) -> Html {
         let send =
             |sent: PlaygroundIntent| intent.reform(move |_| Intent::Playground(sent.clone()));

@@ -11,7 +11,7 @@ use system_api::Playground;
 use view_model::Bug;
 
 use super::Autopilot;
-use super::experiment::Experiment;
+use super::experiment::ListedExperiment;
 use super::show::{Show, Turn};
 use crate::base::ByAddress;
 use crate::pane::Pane;
@@ -120,13 +120,13 @@ impl Playgrounds {
     }
 
     /// The thing to try that the row shows.
-    pub(crate) fn experiment(&self, playground: &Playground, pane: &Pane) -> Experiment {
+    pub(crate) fn experiment(&self, playground: &Playground, pane: &Pane) -> ListedExperiment {
         let run = &pane.run;
         let count = playground.experiments.len();
         let index = self.experiments.get(run.system.name).map_or(0, |turned| turned % count);
         let needs_new_start =
             self.used_run.as_ref() == Some(&run.saved) && pane.data.frame.can_undo;
-        Experiment {
+        ListedExperiment {
             data: &playground.experiments[index],
             progress: self.show.as_ref().and_then(Show::progress),
             number: index + 1,

@@ -2,7 +2,7 @@
 
 mod results;
 
-use catalog::experiment::{Experiment, ExperimentRequest, QUESTIONS, Results, TOPOLOGIES};
+use catalog::experiment::{ExperimentRequest, QUESTIONS, Results, Study, TOPOLOGIES};
 use catalog::job::{JobProgress, Request};
 use results::Tables;
 use yew::{
@@ -18,7 +18,7 @@ use crate::ui::intent::{Intent, ToolAction, ToolIntent};
 use crate::ui::widgets::{button, field, never_empty};
 
 /// An experiment and its results so far.
-type ExperimentProgress = BatchProgress<Experiment>;
+type ExperimentProgress = BatchProgress<Study>;
 
 /// The latest experiment, or why it failed.
 #[derive(Default)]
@@ -27,7 +27,7 @@ pub(crate) struct ExperimentState(Option<ByAddress<Result<ExperimentProgress, St
 impl ExperimentState {
     /// Starts an experiment, and cancels a running one.
     pub(crate) fn start(&mut self, request: ExperimentRequest, fx: &mut Effects) {
-        let progress = Experiment::new(&request).map(BatchProgress::new);
+        let progress = Study::new(&request).map(BatchProgress::new);
         if progress.is_ok() {
             fx.push(Effect::StartJob(JobKind::Experiment, Request::Experiment(request)));
         }

@@ -12,14 +12,14 @@ use crate::ports::files::image_url;
 use crate::ui::author_text::{dir, isolated};
 
 /// One stop.
-struct Figure {
+struct PrintedStop {
     /// The numbers of its slide and of the stop, as the talk counts them: `7.3`.
     number: String,
     action: Action,
     pictures: Html,
 }
 
-impl Figure {
+impl PrintedStop {
     const fn is_question(&self) -> bool {
         !self.action.question.is_empty()
     }
@@ -28,10 +28,10 @@ impl Figure {
 pub(super) fn render(deck: &Deck) -> Html {
     let slides: Vec<_> =
         deck.slides.iter().zip(1..).map(|(it, number)| (it, number, figures(it, number))).collect();
-    let questions: Vec<Vec<&Figure>> =
+    let questions: Vec<Vec<&PrintedStop>> =
         slides.iter().map(|(.., all)| all.iter().filter(|it| it.is_question()).collect()).collect();
     let answers: Vec<Html> = questions.iter().flatten().copied().filter_map(answer).collect();
-    let page = |(index, figures): (usize, Vec<&Figure>)| {
+    let page = |(index, figures): (usize, Vec<&PrintedStop>)| {
         html! {
             <section class="handout-questions">
                 <h2>{ if index == 0 { "Questions" } else { "Further questions" } }</h2>
@@ -69,7 +69,7 @@ fn question_pages<T: Copy>(slides: &[Vec<T>]) -> Vec<Vec<T>> {
 }
 
 /// A question without the title of its slide, which may state the outcome.
-fn question(Figure { number, action, pictures }: &Figure) -> Html {
+fn question(PrintedStop { number, action, pictures }: &PrintedStop) -> Html {
     let choices = &action.solution.choices;
     html! {
         <figure class="handout-question">
@@ -87,7 +87,7 @@ fn question(Figure { number, action, pictures }: &Figure) -> Html {
     }
 }
 
-fn answer(Figure { number, action, .. }: &Figure) -> Option<Html> {
+fn answer(PrintedStop { number, action, .. }: &PrintedStop) -> Option<Html> {
     let solution = &action.solution;
     solution.explanation().map(|_| {
         html! {
@@ -102,13 +102,13 @@ fn answer(Figure { number, action, .. }: &Figure) -> Option<Html> {
     })
 }
 
-fn section(deck: &Deck, slide: &Slide, number: usize, figures: &[Figure]) -> Html {
+fn section(deck: &Deck, slide: &Slide, number: usize, figures: &[PrintedStop]) -> Html {
     let card = card::printed(deck, number - 1);
     let number = html! { <span class="handout-number">{ format!("Slide {number}") }</span> };
     if let Some(card) = card {
         return html! { <section class="handout-card">{ number }{ card }</section> };
     }
-    let figure = |(index, figure): (usize, &Figure)| {
+    let figure = |(index, figure): (usize, &PrintedStop)| {
         let asked =
             index.checked_sub(1).map(|before| &figures[before]).filter(|it| it.is_question());
         html! {
@@ -140,9 +140,9 @@ fn section(deck: &Deck, slide: &Slide, number: usize, figures: &[Figure]) -> Htm
 }
 
 /// The stops of a slide from its start.
-fn figures(slide: &Slide, slide_number: usize) -> Vec<Figure> {
+fn figures(slide: &Slide, slide_number: usize) -> Vec<PrintedStop> {
     let Some(player) = SlidePlayer::open(slide) else { return Vec::new() };
-    let figure = |DrawnStop { number, stop, pictures, .. }: DrawnStop<_>| Figure {
+    let figure = |DrawnStop { number, stop, pictures, .. }: DrawnStop<_>| PrintedStop {
         number: format!("{slide_number}.{number}"),
         action: stop.action,
         pictures,

@@ -7,7 +7,7 @@ use std::ops::ControlFlow;
 
 use run_format::duration::show_us;
 use serde_json::json;
-use verify::fuzz::{FuzzFailure, Fuzzer, Outcome};
+use verify::fuzz::{FuzzFailure, FuzzRun, Fuzzer};
 use view_model::Bug;
 
 use super::fixed::{Caveats, FixedSettings};
@@ -82,8 +82,8 @@ fn first_violation(
     fixed: &FixedSettings,
     caveats: &mut Caveats,
     progress: &mut Progress,
-) -> Result<Option<Outcome>, Failure> {
-    let consume = |result: Result<Outcome, String>| {
+) -> Result<Option<FuzzRun>, Failure> {
+    let consume = |result: Result<FuzzRun, String>| {
         let Ok(outcome) = &result else { return ControlFlow::Break(result) };
         caveats.add(outcome, fixed);
         progress.set(outcome.seed, format!("{}: trying seed {}", bug.name, outcome.seed));
@@ -96,7 +96,7 @@ fn first_violation(
     found.transpose().map_err(Failure::Input)
 }
 
-fn shrink(fuzzer: &Fuzzer, bug: &Bug, outcome: &Outcome) -> Finding {
+fn shrink(fuzzer: &Fuzzer, bug: &Bug, outcome: &FuzzRun) -> Finding {
     let invariant = outcome.failure.as_ref().map_or("", |violation| violation.invariant);
     let (mut run, violation) = (fuzzer.shrink)(&outcome.run, invariant);
     let violation = violation.expect("a shrunk run reproduces its violation");

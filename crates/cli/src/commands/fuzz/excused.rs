@@ -7,7 +7,7 @@ use std::io::{self, Write};
 use run_format::SavedRun;
 use run_format::duration::show_us;
 use serde_json::{Value, json};
-use verify::fuzz::{Excuse, Outcome, Report};
+use verify::fuzz::{Excuse, FuzzRun, Report};
 
 use super::NO_LINK;
 use crate::input::source;
@@ -24,7 +24,7 @@ struct ExcusedRun {
 }
 
 impl ExcusedRun {
-    fn new(outcome: &Outcome, excuse: &Excuse) -> Self {
+    fn new(outcome: &FuzzRun, excuse: &Excuse) -> Self {
         let mut run = SavedRun { until_us: excuse.at.0, ..outcome.run.clone() };
         run.interventions.retain(|intervention| intervention.at_us <= excuse.at.0);
         Self { seed: outcome.seed, excuse: excuse.clone(), link: source::link(&run) }
@@ -33,12 +33,12 @@ impl ExcusedRun {
 
 impl ExcusedRuns {
     /// Adds every expected violation and stall of a run.
-    pub(super) fn add_all(&mut self, outcome: &Outcome) {
+    pub(super) fn add_all(&mut self, outcome: &FuzzRun) {
         self.0.extend(outcome.excuses.iter().map(|excuse| ExcusedRun::new(outcome, excuse)));
     }
 
     /// Adds only the first occurrence of each invariant or stall cause.
-    pub(super) fn add_first(&mut self, outcome: &Outcome) {
+    pub(super) fn add_first(&mut self, outcome: &FuzzRun) {
         for excuse in &outcome.excuses {
             if self.0.iter().all(|known| name(&known.excuse) != name(excuse)) {
                 self.0.push(ExcusedRun::new(outcome, excuse));

@@ -7,7 +7,7 @@ use run_format::alias::standard_key;
 use run_format::normalize::setting_value;
 use run_format::{BUG_KEY, Setting};
 use serde_json::Value;
-use verify::fuzz::{Outcome, PROGRESS};
+use verify::fuzz::{FuzzRun, PROGRESS};
 
 use super::Options;
 use crate::input::settings;
@@ -60,7 +60,7 @@ pub(super) struct Caveats {
 }
 
 impl Caveats {
-    pub(super) fn add(&mut self, outcome: &Outcome, fixed: &FixedSettings) {
+    pub(super) fn add(&mut self, outcome: &FuzzRun, fixed: &FixedSettings) {
         if fixed.0.is_empty() {
             return;
         }

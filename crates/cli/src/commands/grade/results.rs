@@ -8,7 +8,7 @@ use exercises::{CheckReport, Failure, Report, Status, Step, StepVerdict};
 use super::feedback::Replay;
 use super::review::Doubt;
 use super::submissions::Submission;
-use super::worker::{Interruption, Outcome};
+use super::worker::{Interruption, WorkerResult};
 use crate::limits::stop::Stopped;
 
 /// The verdict on one step or on all. That on all is the greatest of theirs.
@@ -110,7 +110,7 @@ pub(super) struct StepResult<'a> {
 
 impl<'a> StepResult<'a> {
     /// The checks that the worker has not ended get no verdict.
-    pub(super) fn new(step: &'a Step, outcome: Outcome, replays: Vec<Option<Replay>>) -> Self {
+    pub(super) fn new(step: &'a Step, outcome: WorkerResult, replays: Vec<Option<Replay>>) -> Self {
         let (reason, stopped) = match outcome.interruption {
             Some(Interruption::Limit(stopped)) => (stopped.message.clone(), Some(stopped)),
             Some(Interruption::Error(reason)) => (reason, None),
@@ -124,7 +124,7 @@ impl<'a> StepResult<'a> {
                 None => check.status = Status::NoVerdict(reason.clone()),
             }
         }
-        let Outcome { paths, doubts, has_new_keys, .. } = outcome;
+        let WorkerResult { paths, doubts, has_new_keys, .. } = outcome;
         Self { step, earned_by: None, paths, doubts, has_new_keys, report, stopped, replays }
     }
 

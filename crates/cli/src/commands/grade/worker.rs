@@ -82,7 +82,7 @@ impl Checked {
 
 /// The result of a worker.
 #[derive(Default)]
-pub(super) struct Outcome {
+pub(super) struct WorkerResult {
     /// The files of the program, if it could be read. The first is the main file.
     pub(super) paths: Vec<PathBuf>,
     /// The doubts about that program.
@@ -95,7 +95,7 @@ pub(super) struct Outcome {
     pub(super) interruption: Option<Interruption>,
 }
 
-impl Outcome {
+impl WorkerResult {
     /// Records why the worker has ended, unless that is known already.
     fn interrupt(&mut self, cause: Interruption) {
         self.interruption.get_or_insert(cause);
@@ -129,8 +129,8 @@ pub(super) fn run(
     job: &Job,
     limits: &Limits,
     advance: &mut dyn FnMut(u32, Option<u32>),
-) -> Outcome {
-    let mut outcome = Outcome::default();
+) -> WorkerResult {
+    let mut outcome = WorkerResult::default();
     let mut failing = None;
     let lifeline = Lifeline::new();
     let status = start(job, limits, &lifeline).and_then(|mut child| {

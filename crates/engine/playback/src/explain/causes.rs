@@ -55,7 +55,7 @@ pub struct CauseTest {
     decisions: Decisions,
     attempts: Attempts,
     /// The replay in progress. None once the test has ended.
-    experiment: Option<Experiment>,
+    experiment: Option<PendingReplay>,
     /// What each finished trial has shown.
     results: BTreeMap<Trial, Occurrence>,
     conclusions: Conclusions,
@@ -63,7 +63,7 @@ pub struct CauseTest {
 }
 
 /// A replay, with what is learned from it.
-struct Experiment {
+struct PendingReplay {
     replay: Replay,
     /// None unless this is a trial for an interval.
     lanes: Option<LaneRecorder>,
@@ -90,7 +90,7 @@ impl CauseTest {
         let purpose = Purpose::Recording(Recorder::default());
         Some(Self {
             system,
-            experiment: Experiment::open(system, &saved, &effect, purpose),
+            experiment: PendingReplay::open(system, &saved, &effect, purpose),
             decisions: Decisions::new(effect.period().map_or(0, Period::first_step)),
             attempts: Attempts::default(),
             effect,
@@ -106,7 +106,7 @@ impl CauseTest {
         let until = self.work.saturating_add(work).min(Self::WORK_MAX);
         let mut budget = ProgramClock::of(&self.record.saved).budget(work);
         while self.work < until {
-            let Some(Experiment { replay, lanes, purpose }) = &mut self.experiment else {
+            let Some(PendingReplay { replay, lanes, purpose }) = &mut self.experiment else {
                 break;
             };
             let mut observer = |seen: Observation<'_>| {
@@ -211,7 +211,7 @@ impl CauseTest {
 
     /// Notes the result of the replay, and opens the next one that the search needs.
     fn finish_experiment(&mut self) {
-        let Experiment { replay, lanes, purpose } =
+        let PendingReplay { replay, lanes, purpose } =
             self.experiment.take().expect("one is in progress");
         match purpose {
             Purpose::Recording(recorder) => recorder.finish(replay.run(), &mut self.record),
@@ -234,7 +234,7 @@ impl CauseTest {
             let Err(trial) = search.run(&mut self.conclusions) else { return };
             self.work += OPENING_WORK;
             let (saved, purpose) = (self.variant(&trial), Purpose::Trial(trial.clone()));
-            self.experiment = Experiment::open(self.system, &saved, &self.effect, purpose);
+            self.experiment = PendingReplay::open(self.system, &saved, &self.effect, purpose);
             if self.experiment.is_none() {
                 // The remaining settings conflict, so there is no such run.
                 self.results.insert(trial, Occurrence::Absent);
@@ -243,7 +243,7 @@ impl CauseTest {
     }
 }
 
-impl Experiment {
+impl PendingReplay {
     fn open(
         system: SystemRef,
         saved: &SavedRun,

@@ -27,7 +27,7 @@ enum LateTrigger {
 }
 
 /// A run that was played again up to its tip.
-struct Outcome {
+struct Replayed {
     replay: Replay,
     tip: Micros,
     /// For each intervention, the last script action with an effect that ran before it at the same
@@ -45,16 +45,16 @@ impl RecordedScenario {
             return Err(Refused(reason));
         }
         let system = timeline.playhead().world().config().system;
-        let play = |saved: &SavedRun| Outcome::play(system, saved, timeline.history().tip);
+        let play = |saved: &SavedRun| Replayed::play(system, saved, timeline.history().tip);
         let mut saved = timeline.save(OpensAt::Start);
         let suspension = saved.suspension.clone();
         let is_suspended = suspension.is_some();
         if is_suspended {
             saved = play(&saved)?.without_suspension(saved);
         }
-        let whole = Outcome { suspension, ..play(&saved)? };
+        let whole = Replayed { suspension, ..play(&saved)? };
         let is_same =
-            |other: Outcome| other.replay.world().digest() == whole.replay.world().digest();
+            |other: Replayed| other.replay.world().digest() == whole.replay.world().digest();
         let run = whole.to_script(&saved, LateTrigger::Immediately)?;
         if is_same(play(&run)?) {
             return Ok(Self { run, warning: None });
@@ -74,7 +74,7 @@ impl RecordedScenario {
     }
 }
 
-impl Outcome {
+impl Replayed {
     fn play(system: SystemRef, saved: &SavedRun, tip: Micros) -> Result<Self, Refused> {
         let mut replay = Replay::open(system, saved).map_err(|it| Refused(it.message))?.until(tip);
         let mut preceding = vec![None; saved.interventions.len()];

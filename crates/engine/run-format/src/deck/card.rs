@@ -21,7 +21,7 @@ pub struct Card {
     /// The items of a list.
     pub points: Vec<String>,
     /// A picture beside the points.
-    pub figure: Option<Figure>,
+    pub figure: Option<ConceptFigure>,
     /// A table, whose first row is the head. In a deck that was read, all rows have one length.
     pub rows: Vec<Vec<String>>,
     /// The stop whose still picture stands beside the points. The deck may no longer have it.
@@ -52,7 +52,7 @@ pub struct StopRef {
 
 /// A drawing that explains a concept. The reader can change those of quorums.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Figure {
+pub enum ConceptFigure {
     /// Two sets of servers, and the servers that they share.
     QuorumIntersection,
     /// Two quorums of replicas, and the faulty replicas that they may share.
@@ -61,7 +61,7 @@ pub enum Figure {
     RaftRoles,
 }
 
-impl Figure {
+impl ConceptFigure {
     /// Every variant.
     pub const ALL: [Self; 3] = [Self::QuorumIntersection, Self::ByzantineQuorums, Self::RaftRoles];
 

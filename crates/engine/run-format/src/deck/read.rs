@@ -6,8 +6,8 @@ use toml::de::{DeTable, DeValue};
 
 use super::{CELL_MAX, COLUMNS_MAX, ROWS_MAX, ShownCode, StopRef};
 use super::{
-    Card, Content, Deck, FORMAT, Figure, ID_MAX, NOTES_MAX, NamedScenario, POINTS_MAX, PROSE_MAX,
-    SLIDER_VALUES_MAX, SLIDES_MAX, START_US_MAX, Slide, Slider, StripLane, Table, id,
+    Card, ConceptFigure, Content, Deck, FORMAT, ID_MAX, NOTES_MAX, NamedScenario, POINTS_MAX,
+    PROSE_MAX, SLIDER_VALUES_MAX, SLIDES_MAX, START_US_MAX, Slide, Slider, StripLane, Table, id,
 };
 use crate::alias::stored_key;
 use crate::check::{NAME_MAX, TEXT_MAX, TITLE_MAX, clean_text};
@@ -249,7 +249,7 @@ fn read_card(slide: &Fields<'_>) -> Result<Card, FileError> {
     let longest = points.iter().map(|point| point.chars().count()).max().unwrap_or(0);
     check_limit(slide, "points", longest, (TEXT_MAX, "characters in one point"))?;
     let title = read_line(slide, "title", TITLE_MAX)?;
-    let figures = Figure::ALL.map(|figure| (figure.name(), figure));
+    let figures = ConceptFigure::ALL.map(|figure| (figure.name(), figure));
     let names = "\"quorum-intersection\", \"3f+1\" or \"raft-roles\"";
     let figure = read_choice(slide, "figure", &figures, names)?;
     let subtitle = read_line(slide, "subtitle", TEXT_MAX)?;

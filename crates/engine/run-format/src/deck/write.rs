@@ -3,7 +3,7 @@
 use std::fmt::{self, Write};
 
 use super::ShownCode;
-use super::{Card, Content, Deck, FORMAT, Figure, Slide, Slider, StopRef, StripLane};
+use super::{Card, ConceptFigure, Content, Deck, FORMAT, Slide, Slider, StopRef, StripLane};
 use crate::alias::standard_key;
 use crate::duration::show_us;
 use crate::file::{Quoted, nested, write_list, write_optional, write_presentation};
@@ -59,7 +59,7 @@ fn write_slide(slide: &Slide, text: &mut String) -> fmt::Result {
 fn write_card(card: &Card, text: &mut String) -> fmt::Result {
     writeln!(text, "title = {}", Quoted(&card.title))?;
     write_optional("subtitle", &card.subtitle, text)?;
-    write_optional("figure", card.figure.map_or("", Figure::name), text)?;
+    write_optional("figure", card.figure.map_or("", ConceptFigure::name), text)?;
     write_optional("exercise", &card.exercise, text)?;
     write_optional("playground", &card.playground, text)?;
     if let Some(StopRef { slide, stop }) = &card.picture {

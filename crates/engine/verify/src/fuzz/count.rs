@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::fault_kind::FaultKind;
-use super::{FuzzParams, Fuzzer, Outcome, StallCause};
+use super::{FuzzParams, FuzzRun, Fuzzer, StallCause};
 
 /// How often each fault, coverage goal and excused stall occurred in one run, by index.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -75,7 +75,7 @@ impl Report {
     }
 
     /// Adds the outcome of a run.
-    pub fn add(&mut self, outcome: &Outcome) {
+    pub fn add(&mut self, outcome: &FuzzRun) {
         self.runs += 1;
         self.steps += outcome.steps;
         self.duration_us += outcome.duration.0;

@@ -13,7 +13,7 @@ use super::fault_profile::{FaultRates, Start, TriggerEvent, draw_start};
 use super::injector::{FaultInjector, FaultWithRepair, Target, after, choice, heal};
 use super::liveness::{self, LivenessCheck, Requirement};
 use super::{
-    Diagnosis, Excuse, FuzzFailure, FuzzParams, Fuzzable, Outcome, PROGRESS, StallCause,
+    Diagnosis, Excuse, FuzzFailure, FuzzParams, FuzzRun, Fuzzable, PROGRESS, StallCause,
     StallExcuse, healthy, history_check,
 };
 use crate::fault_loop::{FaultLoop, Ties, Turn};
@@ -30,7 +30,7 @@ const HEALED_DELAY: Micros = Micros(5_000);
 const CUSTOM_FAULT_PERMILLE: [u64; 4] = [0, 0, 50, 300];
 
 /// Executes the run of a seed, with an injected bug if one is named.
-pub fn run<S: Fuzzable>(system: S::SystemRef, seed: u64, bug: Option<&str>) -> Outcome {
+pub fn run<S: Fuzzable>(system: S::SystemRef, seed: u64, bug: Option<&str>) -> FuzzRun {
     run_with::<S>(system, seed, bug, &[]).expect("fuzzed settings are valid")
 }
 
@@ -40,7 +40,7 @@ pub fn run_with<S: Fuzzable>(
     seed: u64,
     bug: Option<&str>,
     settings: &[Setting],
-) -> Result<Outcome, String> {
+) -> Result<FuzzRun, String> {
     let Start { saved, config, rates, mut rng } = draw_start::<S>(system, seed, bug, settings)?;
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed };
     let default_delay = saved.network.delay.to_string();
@@ -76,7 +76,7 @@ pub fn run_with<S: Fuzzable>(
     });
     let excuses = violations.chain(stalls).collect();
     let run = SavedRun { until_us: saved.until_us.max(duration.0), ..saved };
-    Ok(Outcome { seed, run, steps, duration, digest, excuses, checked_operations, failure, counts })
+    Ok(FuzzRun { seed, run, steps, duration, digest, excuses, checked_operations, failure, counts })
 }
 
 #[derive(Clone)]

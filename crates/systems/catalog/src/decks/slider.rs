@@ -13,7 +13,7 @@ use run_format::duration::{parse_us, show_us};
 use run_format::{Action, Presentation, SavedRun, Trigger, closest_match};
 use view_model::{SettingForm, SettingKind, Topic, format_duration};
 
-pub use self::outcome::Outcome;
+pub use self::outcome::SliderEnding;
 use super::Runs;
 
 /// The run of a slide with each value of its slider.
@@ -93,14 +93,14 @@ impl SliderRuns {
     }
 
     /// Plays the run with each value.
-    pub fn outcomes(&self) -> Vec<Outcome> {
+    pub fn outcomes(&self) -> Vec<SliderEnding> {
         let runs: Vec<&Runs> = self.values.iter().map(|value| &value.runs).collect();
         outcome::compare(&runs, &(self.start_us..self.end_us()), self.topic.as_ref())
     }
 
     /// The runs with a value that the script was not written for. Their only stop is at the
     /// end, and states the outcome.
-    pub fn replay(&self, index: usize, outcome: &Outcome) -> Runs {
+    pub fn replay(&self, index: usize, outcome: &SliderEnding) -> Runs {
         let mut runs = self.values[index].runs.clone();
         let shorten = |text: String, max| text.chars().take(max).collect::<String>();
         if runs.second.is_none() {

@@ -1,9 +1,9 @@
 //! The table of an experiment as CSV, for the command line and the page.
 
-use super::{Experiment, Measure, Row};
+use super::{Measure, Row, Study};
 use crate::batch::Spread;
 
-impl Experiment {
+impl Study {
     /// A header, and a line for each row. No field contains a comma, so none is quoted.
     pub fn csv(&self, rows: &[Row]) -> String {
         let factors = self.factors.iter().map(|factor| factor.name.to_owned());

@@ -4,8 +4,8 @@ use run_format::{Action, SavedRun, Trigger};
 use scene::Order;
 use verify::Rng;
 
-use super::{Experiment, Measure, Row, Setup, Variant};
-use crate::batch::{Outcome, Unit};
+use super::{Measure, Row, Setup, Study, Variant};
+use crate::batch::{Measurements, Unit};
 use crate::settings::size_key;
 use crate::{metrics_at, open_valid};
 
@@ -40,7 +40,7 @@ const MEASURES: [Measure; 6] = [
 const MESSAGES: usize = 4;
 const ZONE: usize = 5;
 
-pub(super) fn build(setup: &Setup) -> Result<Experiment, &'static str> {
+pub(super) fn build(setup: &Setup) -> Result<Study, &'static str> {
     let sizes: &[u8] = if size_key(setup.entry) == "replicas" { &BYZANTINE_SIZES } else { &SIZES };
     let has_zones = 1 < setup.topology.sites;
     let mut variants = Vec::new();
@@ -68,7 +68,7 @@ pub(super) fn build(setup: &Setup) -> Result<Experiment, &'static str> {
          while another is in maintenance."
             .to_owned(),
     );
-    Ok(Experiment {
+    Ok(Study {
         factors: &FACTORS,
         measures: if has_zones { &MEASURES } else { &MEASURES[..ZONE] },
         assumptions,
@@ -108,7 +108,7 @@ fn add_faults(run: &mut SavedRun, values: &[u64]) {
     });
 }
 
-fn measure_run(run: &SavedRun) -> Outcome {
+fn measure_run(run: &SavedRun) -> Measurements {
     let mut sim = open_valid(run);
     let metrics = metrics_at(&mut sim, RUN_US);
     let succeeded = u64::from(metrics.requests.succeeded);
@@ -130,7 +130,7 @@ fn measure_run(run: &SavedRun) -> Outcome {
     outcome
 }
 
-fn recommend(_: &Experiment, rows: &mut [Row]) -> Option<String> {
+fn recommend(_: &Study, rows: &mut [Row]) -> Option<String> {
     let index = rows.iter().position(|row| TOLERATED_MIN <= row.tolerated)?;
     rows[index].is_recommended = true;
     let (smallest, recommended) = (&rows[0], &rows[index]);

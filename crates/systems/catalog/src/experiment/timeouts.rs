@@ -3,8 +3,8 @@
 use run_format::{Action, SavedRun, Trigger};
 use view_model::{SettingForm, format_duration};
 
-use super::{Annotation, Experiment, Measure, Row, Setup, Variant};
-use crate::batch::{Outcome, Unit};
+use super::{Annotation, Measure, Row, Setup, Study, Variant};
+use crate::batch::{Measurements, Unit};
 use crate::settings::{defaults, is_leader_timeout, set};
 use crate::{metrics_at, open_valid};
 
@@ -41,7 +41,7 @@ const MEASURES: [Measure; 3] = [
 const VIEW_MEASURES: [Measure; 3] =
     [Measure { label: "Spurious view changes", ..MEASURES[0] }, MEASURES[1], MEASURES[2]];
 
-pub(super) fn build(setup: &Setup) -> Result<Experiment, &'static str> {
+pub(super) fn build(setup: &Setup) -> Result<Study, &'static str> {
     let forms = defaults(setup.entry);
     let has_heartbeat = forms.iter().any(|form| form.key == HEARTBEAT);
     let servers = if has_heartbeat { SERVERS } else { REPLICAS };
@@ -74,7 +74,7 @@ pub(super) fn build(setup: &Setup) -> Result<Experiment, &'static str> {
             if has_heartbeat { "within these rules, " } else { "" }
         ),
     ]);
-    Ok(Experiment {
+    Ok(Study {
         factors: if has_heartbeat { &FACTORS } else { &VIEW_FACTORS },
         measures: if has_heartbeat { &MEASURES } else { &VIEW_MEASURES },
         assumptions,
@@ -144,7 +144,7 @@ fn violated_rule([election, heartbeat]: [u64; 2], round_trip: u64) -> Option<&'s
     rules.into_iter().find(|(holds, _)| !holds).map(|(_, rule)| rule)
 }
 
-fn measure_run(run: &SavedRun) -> Outcome {
+fn measure_run(run: &SavedRun) -> Measurements {
     let (mut sim, crash_us) = (open_valid(run), run.until_us - FAILOVER_US);
     let [start, before, after] =
         [START_US - 1, crash_us - 1, run.until_us].map(|us| metrics_at(&mut sim, us));
@@ -157,7 +157,7 @@ fn measure_run(run: &SavedRun) -> Outcome {
     ]
 }
 
-fn recommend(experiment: &Experiment, rows: &mut [Row]) -> Option<String> {
+fn recommend(experiment: &Study, rows: &mut [Row]) -> Option<String> {
     let failover = |row: &Row| row.spreads[1].map(|spread| spread.median);
     let is_safe = |row: &Row| {
         !matches!(row.annotation, Some(Annotation::Violates(_)))

@@ -4,7 +4,7 @@
 use run_format::{Intervention, SavedRun};
 use system_api::SystemEntry;
 use test_tier::pick;
-use verify::fuzz::{Excuse, Outcome, Report};
+use verify::fuzz::{Excuse, FuzzRun, Report};
 use view_model::{InvariantState, ViolationReport};
 
 use crate::harness::{Sim, assert_all_systems, scenario, scripted};
@@ -127,7 +127,7 @@ impl ExcusedRuns {
         Self { entry, report, stalled: 0, false_excuses: Vec::new() }
     }
 
-    pub(super) fn add(&mut self, outcome: &Outcome) {
+    pub(super) fn add(&mut self, outcome: &FuzzRun) {
         self.report.add(outcome);
         self.stalled += u64::from(outcome.excuses.iter().any(|excuse| excuse.stall.is_some()));
         for excuse in &outcome.excuses {

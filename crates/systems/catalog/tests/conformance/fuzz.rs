@@ -5,7 +5,7 @@ use playback::Seek;
 use run_format::link;
 use system_api::SystemEntry;
 use test_tier::{is_long, pick};
-use verify::fuzz::{Outcome, Report};
+use verify::fuzz::{FuzzRun, Report};
 
 use super::excuses::ExcusedRuns;
 use crate::harness::{Sim, assert_all_systems};
@@ -100,7 +100,7 @@ fn missed_coverage(entry: &SystemEntry, coverage: Coverage, report: &Report) -> 
     missing.iter().map(|name| format!("{} never reaches {name}", entry.name)).collect()
 }
 
-fn assert_replays_with_complete_sentences(outcome: &Outcome, plan: Plan) {
+fn assert_replays_with_complete_sentences(outcome: &FuzzRun, plan: Plan) {
     let mut sim = Sim::played(&link::decode(&link::encode(&outcome.run)).unwrap());
     for line in sim.0.event_log(100_000).lines {
         assert!(!line.text.contains(['{', '}']), "{}", line.text);

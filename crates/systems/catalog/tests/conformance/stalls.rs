@@ -2,7 +2,7 @@
 
 use run_format::SavedRun;
 use system_api::Cluster;
-use verify::fuzz::{Outcome, PROGRESS, Stall, stall_at_end};
+use verify::fuzz::{FuzzRun, PROGRESS, Stall, stall_at_end};
 
 use crate::harness::{Sim, assert_all_systems, scripted};
 
@@ -69,7 +69,7 @@ fn multipaxos_stalls_have_causes() {
         (986, "membership change missed"),
         (385, "no requests reach the leader"),
     ] {
-        let Outcome { excuses, failure, .. } = (fuzzer.run)(seed, None);
+        let FuzzRun { excuses, failure, .. } = (fuzzer.run)(seed, None);
         assert_eq!((excuses.iter().find_map(|it| it.stall), failure), (Some(cause), None));
     }
 }
@@ -80,7 +80,7 @@ fn multipaxos_stalls_have_causes() {
 #[ignore = "slow: plays runs until they stall"]
 fn split_votes_not_blamed_on_faulty_server() {
     let fuzzer = raft_model::ENTRY.fuzz.unwrap();
-    let ends_in_isolation = |outcome: &Outcome| {
+    let ends_in_isolation = |outcome: &FuzzRun| {
         let commands = outcome.run.interventions.iter().map(|it| &it.command);
         let mut faults = commands.filter(|it| !it.starts_with('c') || it.starts_with("cut"));
         outcome.failure.as_ref().is_some_and(|it| it.invariant == PROGRESS)

@@ -13,7 +13,7 @@ use javascript_wire::{Effect, Execute, Failure, FailureKind, Request, Response};
 
 use crate::action::{self, Action};
 use crate::config::Config;
-use crate::history::{History, Input, Outcome, WeakHistory};
+use crate::history::{History, Input, StepOutput, WeakHistory};
 
 /// The contexts that may exist at once in a small cluster.
 const CONTEXTS_MIN: usize = 32;
@@ -168,11 +168,11 @@ fn weight(history: &History) -> u64 {
     history.bytes() + 50_000
 }
 
-fn outcome(effects: Vec<Effect>, failure: Option<Failure>, servers: u8) -> Outcome {
+fn outcome(effects: Vec<Effect>, failure: Option<Failure>, servers: u8) -> StepOutput {
     let bytes = effects.iter().map(action::bytes).sum();
     let actions = effects.into_iter().filter_map(|effect| Action::of(effect, servers));
     let failure = failure.map(|failure| Action::Fail(Rc::new(failure)));
-    Outcome { actions: actions.chain(failure).collect(), bytes }
+    StepOutput { actions: actions.chain(failure).collect(), bytes }
 }
 
 fn call(request: &Request) -> Response {

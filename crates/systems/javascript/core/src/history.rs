@@ -66,7 +66,7 @@ pub(crate) struct Start {
 
 /// What the code did in one step.
 #[derive(Default)]
-pub(crate) struct Outcome {
+pub(crate) struct StepOutput {
     pub(crate) actions: Vec<Action>,
     pub(crate) bytes: u64,
 }
@@ -135,7 +135,7 @@ impl Start {
 
 impl History {
     /// Adds a step to a history, or begins one.
-    pub(crate) fn new(previous: Option<&Self>, input: Input, outcome: Outcome) -> Self {
+    pub(crate) fn new(previous: Option<&Self>, input: Input, outcome: StepOutput) -> Self {
         let history = Self(Rc::new(Step {
             previous: previous.cloned(),
             digest: input.digest_after(previous),
@@ -239,9 +239,9 @@ mod tests {
 
     #[test]
     fn step_is_cached_while_a_later_one_lives() {
-        let first = History::new(None, tick(0), Outcome::default());
-        let second = History::new(Some(&first), tick(1), Outcome::default());
-        let third = History::new(Some(&second), tick(2), Outcome::default());
+        let first = History::new(None, tick(0), StepOutput::default());
+        let second = History::new(Some(&first), tick(1), StepOutput::default());
+        let third = History::new(Some(&second), tick(2), StepOutput::default());
         drop(second);
         let find = |us| first.continuation(tick(us).digest_after(Some(&first)));
         assert!(find(1).is_some() && find(2).is_none());
@@ -251,10 +251,10 @@ mod tests {
 
     #[test]
     fn long_history_is_freed_without_recursion() {
-        let mut history = History::new(None, tick(0), Outcome::default());
+        let mut history = History::new(None, tick(0), StepOutput::default());
         let first = history.downgrade();
         for us in 1..200_000 {
-            history = History::new(Some(&history), tick(us), Outcome::default());
+            history = History::new(Some(&history), tick(us), StepOutput::default());
         }
         drop(history);
         assert!(!first.is_cached());

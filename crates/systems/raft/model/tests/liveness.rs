@@ -5,14 +5,14 @@ use protocol::Micros;
 use run_format::{Intervention, SavedRun, link};
 use synod_raft_model::{FUZZER, stall};
 use system_api::Cluster;
-use verify::fuzz::{Fuzzable, Outcome, PROGRESS, Report};
+use verify::fuzz::{FuzzRun, Fuzzable, PROGRESS, Report};
 
 use crate::common::{start, without_bug};
 
 const BUG: &str = "truncate-always";
 
 /// The first runs in which this bug stalls a majority before any other violation.
-fn stalled(count: usize) -> Vec<Outcome> {
+fn stalled(count: usize) -> Vec<FuzzRun> {
     // The search starts at the first such seed.
     let seeds = (43..2_000).map(|seed| (FUZZER.run)(seed, Some(BUG)));
     let stalled = seeds.filter(|outcome| {
@@ -100,7 +100,7 @@ fn isolating_disruptive_server_restores_progress() {
 }
 
 /// The causes of its stalls.
-fn stall_causes(outcome: &Outcome) -> Vec<&'static str> {
+fn stall_causes(outcome: &FuzzRun) -> Vec<&'static str> {
     assert_eq!(outcome.failure, None, "seed {}", outcome.seed);
     let mut report = Report::new(FUZZER.coverage_goals, stall::CAUSES);
     report.add(outcome);

@@ -5,12 +5,12 @@ pub(super) struct Row {
     pub(super) name: &'static str,
     /// A script in `e2e/bench`, and its arguments.
     pub(super) command: &'static [&'static str],
-    pub(super) figure: Figure,
+    pub(super) figure: Quantity,
 }
 
 /// A number that a script prints, by its name.
 #[derive(Clone, Copy)]
-pub(super) enum Figure {
+pub(super) enum Quantity {
     /// A time, and how many of its units make a millisecond.
     Time(&'static str, f64),
     /// A size, or a ratio within one run, with its limit and its unit.
@@ -98,12 +98,12 @@ pub(super) const ROWS: &[Row] = &[
 ];
 
 const fn time(name: &'static str, command: &'static [&'static str], figure: &'static str) -> Row {
-    Row { name, command, figure: Figure::Time(figure, 1.0) }
+    Row { name, command, figure: Quantity::Time(figure, 1.0) }
 }
 
 /// The 95th percentile of the script time of a frame.
 const fn frame(name: &'static str, command: &'static [&'static str]) -> Row {
-    Row { name, command, figure: Figure::Time("p95_tenths", 10.0) }
+    Row { name, command, figure: Quantity::Time("p95_tenths", 10.0) }
 }
 
 const fn at_most(
@@ -113,5 +113,5 @@ const fn at_most(
     limit: f64,
     unit: &'static str,
 ) -> Row {
-    Row { name, command, figure: Figure::AtMost(figure, limit, unit) }
+    Row { name, command, figure: Quantity::AtMost(figure, limit, unit) }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use super::page_rows::{Figure, Row};
+use super::page_rows::{Quantity, Row};
 use crate::shell::{Failure, TaskResult, capture, root};
 use crate::tools;
 
@@ -34,8 +34,8 @@ impl Turns {
             self.outputs.insert(row.command, outputs);
         }
         let (name, divisor) = match row.figure {
-            Figure::Time(name, per_ms) => (name, per_ms),
-            Figure::AtMost(name, ..) => (name, 1.0),
+            Quantity::Time(name, per_ms) => (name, per_ms),
+            Quantity::AtMost(name, ..) => (name, 1.0),
         };
         let value = |output: &String| match number(output, name) {
             Some(number) => Ok(number / divisor),

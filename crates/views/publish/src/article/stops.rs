@@ -37,7 +37,7 @@ pub(super) fn figure(stops: &[Stop], slide_id: &str, live: Option<&LiveLink<'_>>
         return html! {};
     }
     html! {
-        (Figure { slide_id, stops }.write(live))
+        (SteppedFigure { slide_id, stops }.write(live))
         @if let [_, .., last] = stops { (ending(last)) }
         @for (index, stop) in stops.iter().enumerate() {
             @if is_question(stop) && stop.stop.action.solution.correct.is_none() { (question(stop, index)) }
@@ -54,12 +54,12 @@ pub(super) fn still(pictures: &Markup, live: Option<&LiveLink<'_>>) -> Markup {
     html! { figure.stops { div.stop { div.picture { (pictures) } } (run_link(live, 0)) } }
 }
 
-struct Figure<'a> {
+struct SteppedFigure<'a> {
     slide_id: &'a str,
     stops: &'a [Stop],
 }
 
-impl Figure<'_> {
+impl SteppedFigure<'_> {
     fn write(&self, live: Option<&LiveLink<'_>>) -> Markup {
         let first = &self.stops[0];
         html! {

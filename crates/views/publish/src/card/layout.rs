@@ -5,7 +5,7 @@
 
 use render::measure::Face;
 use render::wrap::wrap;
-use run_format::deck::{Card, Figure};
+use run_format::deck::{Card, ConceptFigure};
 use scene::geometry::to_f64;
 
 use super::table;
@@ -135,12 +135,12 @@ fn height(card: &Card, font: Font, picture: Option<PictureRoom>) -> f64 {
 }
 
 /// A figure is there to be used, so it keeps its room, and its text has one size.
-fn height_with_figure(card: &Card, figure: Figure) -> f64 {
+fn height_with_figure(card: &Card, figure: ConceptFigure) -> f64 {
     let (size, width) = (17.7, 358.0);
     let controls_height = match figure {
-        Figure::QuorumIntersection => 138.0,
-        Figure::ByzantineQuorums => 96.0,
-        Figure::RaftRoles => 0.0,
+        ConceptFigure::QuorumIntersection => 138.0,
+        ConceptFigure::ByzantineQuorums => 96.0,
+        ConceptFigure::RaftRoles => 0.0,
     };
     title_height(card, 33.4, WIDTH)
         + subtitle_height(card, size, width)

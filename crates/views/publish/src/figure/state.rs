@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use run_format::deck::Figure;
+use run_format::deck::ConceptFigure;
 
 /// The names of the two sets.
 pub const SET_NAMES: [&str; 2] = ["P", "Q"];
@@ -82,20 +82,20 @@ pub fn name(server: usize) -> String {
 
 impl FigureState {
     /// The state with which a figure opens. None if the reader cannot change it.
-    pub fn new(figure: Figure) -> Option<Self> {
+    pub fn new(figure: ConceptFigure) -> Option<Self> {
         match figure {
-            Figure::QuorumIntersection => Some(Self::with_least_overlap(5, [3, 3])),
-            Figure::ByzantineQuorums => Some(Self::Byzantine { faults: 1, replicas: 4 }),
-            Figure::RaftRoles => None,
+            ConceptFigure::QuorumIntersection => Some(Self::with_least_overlap(5, [3, 3])),
+            ConceptFigure::ByzantineQuorums => Some(Self::Byzantine { faults: 1, replicas: 4 }),
+            ConceptFigure::RaftRoles => None,
         }
     }
 
     /// The opening state with one server fewer where it matters.
-    pub fn counterexample(figure: Figure) -> Option<Self> {
+    pub fn counterexample(figure: ConceptFigure) -> Option<Self> {
         match figure {
-            Figure::QuorumIntersection => Some(Self::with_least_overlap(5, [3, 2])),
-            Figure::ByzantineQuorums => Some(Self::Byzantine { faults: 1, replicas: 3 }),
-            Figure::RaftRoles => None,
+            ConceptFigure::QuorumIntersection => Some(Self::with_least_overlap(5, [3, 2])),
+            ConceptFigure::ByzantineQuorums => Some(Self::Byzantine { faults: 1, replicas: 3 }),
+            ConceptFigure::RaftRoles => None,
         }
     }
 
@@ -255,10 +255,10 @@ mod tests {
 
     #[test]
     fn smaller_set_can_miss_majority() {
-        let mut state = FigureState::new(Figure::QuorumIntersection).unwrap();
+        let mut state = FigureState::new(ConceptFigure::QuorumIntersection).unwrap();
         assert_eq!(state.diagram().conclusion, "Both majorities contain s3.");
         state.apply(Change::Toggle { set: 1, server: 2 });
-        assert_eq!(state, FigureState::counterexample(Figure::QuorumIntersection).unwrap());
+        assert_eq!(state, FigureState::counterexample(ConceptFigure::QuorumIntersection).unwrap());
         assert!(state.diagram().conclusion.starts_with("P and Q share no server"));
     }
 
@@ -276,7 +276,7 @@ mod tests {
 
     #[test]
     fn numbers_stay_in_range() {
-        let mut state = FigureState::new(Figure::ByzantineQuorums).unwrap();
+        let mut state = FigureState::new(ConceptFigure::ByzantineQuorums).unwrap();
         for change in [Change::Faults(0), Change::Faults(3), Change::Size(5), Change::Size(11)] {
             state.apply(change);
         }

@@ -1,7 +1,7 @@
 //! The page of a title card: its texts, and its figure, table or picture.
 
 use render::direction::Direction;
-use run_format::deck::{Card, Figure};
+use run_format::deck::{Card, ConceptFigure};
 use scene::geometry::Rect;
 
 use super::layout::{BODY_AREA, GAP, TITLE_AREA, below, centred, columns};
@@ -89,16 +89,16 @@ fn add_still(page: &mut Page, mut still: Still<'_>, area: Rect) {
 }
 
 /// The still pictures of a card's figure, side by side.
-fn add_cases(page: &mut Page, figure: Figure, free: Rect) {
+fn add_cases(page: &mut Page, figure: ConceptFigure, free: Rect) {
     let cases = figure::cases(figure);
     let row = Rect { height: free.height - CASE_LABEL_HEIGHT, ..free };
     let areas = columns(row, cases.len());
     for (Case { svg, conclusion, reason }, area) in cases.into_iter().zip(areas) {
         let description = match figure {
-            Figure::QuorumIntersection | Figure::ByzantineQuorums => {
+            ConceptFigure::QuorumIntersection | ConceptFigure::ByzantineQuorums => {
                 format!("Two sets of servers. {conclusion} {reason}")
             }
-            Figure::RaftRoles => figure::roles::DESCRIPTION.to_owned(),
+            ConceptFigure::RaftRoles => figure::roles::DESCRIPTION.to_owned(),
         };
         page.images.push(Image { area: centred(picture::SIZE, area), svg, description });
         let text =

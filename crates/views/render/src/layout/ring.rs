@@ -1,7 +1,7 @@
 //! The ring layout: peers form a regular polygon, and their clients and spares stand outside it. In
 //! a partition, each side has its own polygon, and all nodes keep one size.
 //!
-//! The layout scores every level of detail, zoom, tiling and [`Figure`], and takes the best.
+//! The layout scores every level of detail, zoom, tiling and [`Formation`], and takes the best.
 
 mod figure;
 pub(super) mod grid;
@@ -9,7 +9,7 @@ mod polygon;
 
 use std::rc::Rc;
 
-use figure::{Figure, Fitted};
+use figure::{Fitted, Formation};
 use polygon::Edge;
 use scene::geometry::{Point, Rect, to_f64};
 use scene::{Actor, ActorId, Group, Order, Scene};
@@ -85,7 +85,7 @@ impl Detail {
 struct NodeGroup<'a> {
     part: &'a Part,
     peers: usize,
-    figures: Vec<Figure>,
+    figures: Vec<Formation>,
 }
 
 /// A complete layout, with the score by which layouts are compared.
@@ -229,7 +229,7 @@ impl<'a> NodeGroup<'a> {
     ) -> Self {
         let peers = peers_and_others(scene, part).0.len();
         let outer = if index == 0 { Edge::Left } else { Edge::Right };
-        let figures = Figure::all(peers, part.actors.len() - peers, outer, far_edge, detail);
+        let figures = Formation::all(peers, part.actors.len() - peers, outer, far_edge, detail);
         Self { part, peers, figures }
     }
 

@@ -1,6 +1,6 @@
 //! The slider of a slide: a row below the picture, with the outcome of the chosen value.
 
-use catalog::decks::slider::{Outcome, SliderRuns};
+use catalog::decks::slider::{SliderEnding, SliderRuns};
 use run_format::deck::Slide;
 use yew::{Callback, Html, InputEvent, KeyboardEvent, html};
 
@@ -12,7 +12,7 @@ use crate::ui::widgets::forward;
 pub(crate) fn row(
     runs: &SliderRuns,
     index: usize,
-    outcome: Option<&Outcome>,
+    outcome: Option<&SliderEnding>,
     intent: &Callback<Intent>,
 ) -> Html {
     let move_to = |index| Intent::Deck(DeckIntent::MoveSlider(index));
@@ -73,7 +73,7 @@ pub(crate) fn row(
 /// The slider of a slide for paper: the outcome of each value.
 pub(crate) fn printed(slide: &Slide) -> Html {
     let Ok(Some(runs)) = SliderRuns::of(slide) else { return Html::default() };
-    let item = |(index, outcome): (usize, Outcome)| {
+    let item = |(index, outcome): (usize, SliderEnding)| {
         html! { <li><b>{ runs.title(index) }{ ". " }</b>{ outcome.text() }</li> }
     };
     html! {

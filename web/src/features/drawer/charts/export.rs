@@ -4,7 +4,7 @@ use render::shapes::number;
 use render::svg::{Theme, escape};
 
 use super::ink::{Ink, MARKS};
-use super::plot::{Context, Figure, Plot};
+use super::plot::{Context, Element, Plot};
 use super::{ordered, text};
 use crate::ui::widgets::{mark_symbol, seconds};
 
@@ -55,15 +55,15 @@ fn legend(at_us: u64) -> String {
     format!("<text y=\"12\">Values at {}{}</text>", seconds(at_us), entries.concat())
 }
 
-fn figure(figure: &Figure) -> String {
+fn figure(figure: &Element) -> String {
     match figure {
-        Figure::Stroke { ink, width, dashes, path } => format!(
+        Element::Stroke { ink, width, dashes, path } => format!(
             "<path d=\"{path}\" fill=\"none\" stroke=\"{}\" stroke-width=\"{}\" \
              stroke-dasharray=\"{dashes}\"/>",
             colour(*ink),
             number(*width),
         ),
-        Figure::Text { ink, at, anchor, text } => format!(
+        Element::Text { ink, at, anchor, text } => format!(
             "<text x=\"{}\" y=\"{}\" text-anchor=\"{anchor}\" fill=\"{}\">{}</text>",
             number(at.x),
             number(at.y),

@@ -37,7 +37,7 @@ pub(super) struct Context<'a> {
 }
 
 /// An element of a chart. `dashes`, `path` and `anchor` are in SVG syntax.
-pub(super) enum Figure {
+pub(super) enum Element {
     Stroke { ink: Ink, width: f64, dashes: &'static str, path: String },
     Text { ink: Ink, at: Point, anchor: &'static str, text: String },
 }
@@ -49,7 +49,7 @@ pub(super) struct Plot {
     pub(super) left: f64,
     pub(super) right: f64,
     /// From back to front.
-    pub(super) figures: Vec<Figure>,
+    pub(super) figures: Vec<Element>,
 }
 
 impl Plot {
@@ -83,7 +83,7 @@ struct Canvas {
     bottom: f64,
     end_us: u64,
     value_max: u64,
-    figures: Vec<Figure>,
+    figures: Vec<Element>,
 }
 
 impl Canvas {
@@ -105,12 +105,12 @@ impl Canvas {
 
     fn stroke(&mut self, ink: Ink, width: f64, dashes: &'static str, path: String) {
         if !path.is_empty() {
-            self.figures.push(Figure::Stroke { ink, width, dashes, path });
+            self.figures.push(Element::Stroke { ink, width, dashes, path });
         }
     }
 
     fn text(&mut self, ink: Ink, (x, y): (f64, f64), anchor: &'static str, text: String) {
-        self.figures.push(Figure::Text { ink, at: Point::new(x, y), anchor, text });
+        self.figures.push(Element::Text { ink, at: Point::new(x, y), anchor, text });
     }
 
     fn axes(&mut self, ticks: &[u64], unit: Unit) {

@@ -1,7 +1,7 @@
 //! The user's own deck: its edits, their undo, and its copy in the browser's storage.
 
 use catalog::decks;
-use run_format::deck::{self, Card, Content, Deck, Figure, Slide};
+use run_format::deck::{self, Card, ConceptFigure, Content, Deck, Slide};
 use run_format::duration::parse_us;
 use run_format::solution::answer_points;
 use run_format::{Arrangement, Authorship};
@@ -374,7 +374,7 @@ fn set_text(deck: &mut Deck, field: Field, text: String) -> Result<(), String> {
             slide.strip = deck::StripLane::ALL.into_iter().find(|it| it.name() == text);
         }
         (Field::Figure(_), Content::Card(card)) => {
-            card.figure = Figure::ALL.into_iter().find(|it| it.name() == text);
+            card.figure = ConceptFigure::ALL.into_iter().find(|it| it.name() == text);
         }
         (Field::Start(_), _) if matches!(text.trim(), "" | "0") => slide.start_us = 0,
         (Field::Start(_), _) => slide.start_us = parse_us(&text).map_err(|it| it.to_string())?,

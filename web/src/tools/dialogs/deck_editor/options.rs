@@ -2,7 +2,7 @@
 
 use catalog::decks::slider::{self, SliderRuns};
 use run_format::Arrangement;
-use run_format::deck::{Card, Figure, Slide, Slider, StripLane};
+use run_format::deck::{Card, ConceptFigure, Slide, Slider, StripLane};
 use yew::{Callback, Event, Html, html};
 
 use super::{Form, set_text};
@@ -23,15 +23,15 @@ impl Form<'_> {
     }
 
     pub(super) fn figure_field(&self, index: usize, card: &Card) -> Html {
-        let option = |figure: Option<Figure>| {
+        let option = |figure: Option<ConceptFigure>| {
             let label = match figure {
                 None => "None",
-                Some(Figure::QuorumIntersection) => "Quorum intersection",
-                Some(Figure::ByzantineQuorums) => "Byzantine quorums: 3f + 1",
-                Some(Figure::RaftRoles) => "The roles of Raft",
+                Some(ConceptFigure::QuorumIntersection) => "Quorum intersection",
+                Some(ConceptFigure::ByzantineQuorums) => "Byzantine quorums: 3f + 1",
+                Some(ConceptFigure::RaftRoles) => "The roles of Raft",
             };
             html! {
-                <option value={figure.map_or("", Figure::name)} selected={card.figure == figure}>
+                <option value={figure.map_or("", ConceptFigure::name)} selected={card.figure == figure}>
                     { label }
                 </option>
             }
@@ -45,7 +45,7 @@ impl Form<'_> {
                     onchange={self.on_change(Field::Figure(index))}
                 >
                     { option(None) }
-                    { for Figure::ALL.map(Some).map(option) }
+                    { for ConceptFigure::ALL.map(Some).map(option) }
                 </select>
             </label>
         }

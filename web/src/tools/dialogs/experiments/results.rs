@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use catalog::batch::Spread;
-use catalog::experiment::{Annotation, Experiment, Measure, Row};
+use catalog::experiment::{Annotation, Measure, Row, Study};
 use render::shapes::number;
 use run_format::file;
 use yew::{Callback, Html, MouseEvent, classes, html};
@@ -16,7 +16,7 @@ const OPEN_HINT: &str = "Open a run with this result";
 
 /// Renders the rows of an experiment. Each cell opens a run.
 pub(super) struct Tables<'a> {
-    pub(super) experiment: &'a Rc<Experiment>,
+    pub(super) experiment: &'a Rc<Study>,
     pub(super) rows: &'a [Row],
     pub(super) intent: &'a Callback<Intent>,
 }
@@ -24,7 +24,7 @@ pub(super) struct Tables<'a> {
 impl Tables<'_> {
     /// A table of all rows, with a small chart in each cell.
     pub(super) fn list(&self) -> Html {
-        let Experiment { factors, measures, .. } = **self.experiment;
+        let Study { factors, measures, .. } = **self.experiment;
         let column_max = |index: usize| {
             let spreads = self.rows.iter().filter_map(|row| row.spreads[index]);
             spreads.map(|spread| spread.high).max().unwrap_or(0).max(1)
@@ -104,7 +104,7 @@ impl Tables<'_> {
 
     /// A grid over two factors. Each cell shows the second measure, annotated with the first.
     pub(super) fn grid(&self) -> Html {
-        let Experiment { factors, measures, .. } = **self.experiment;
+        let Study { factors, measures, .. } = **self.experiment;
         let ([row_factor, column_factor], [spurious, measure, ..]) = (factors, measures) else {
             return Html::default();
         };

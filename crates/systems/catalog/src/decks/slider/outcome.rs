@@ -13,7 +13,7 @@ const STEPS_MAX: u64 = 60_000;
 
 /// The end of the run with one value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Outcome {
+pub struct SliderEnding {
     /// How far the run was played, in microseconds.
     pub end_us: u64,
     /// The lane that the sentences are about, unless it is the main one.
@@ -22,7 +22,7 @@ pub struct Outcome {
     pub sentences: Vec<String>,
 }
 
-impl Outcome {
+impl SliderEnding {
     /// All sentences as one text.
     pub fn text(&self) -> String {
         self.sentences.join(" ")
@@ -37,7 +37,11 @@ struct End {
 
 /// Describes all runs by the same lane: the given one, or else the main one. If only their
 /// requests differ, it is that of the requests.
-pub(super) fn compare(all: &[&Runs], range_us: &Range<u64>, topic: Option<&Topic>) -> Vec<Outcome> {
+pub(super) fn compare(
+    all: &[&Runs],
+    range_us: &Range<u64>,
+    topic: Option<&Topic>,
+) -> Vec<SliderEnding> {
     let steps_max = STEPS_MAX / all.len() as u64;
     let ends: Vec<End> = all.iter().map(|runs| End::of(runs, range_us, steps_max)).collect();
     let summaries = |topic: Option<&Topic>| -> Vec<Vec<String>> {
@@ -57,7 +61,7 @@ pub(super) fn compare(all: &[&Runs], range_us: &Range<u64>, topic: Option<&Topic
         if end.at_us < range_us.end {
             sentences.push(format!("The replay stops at {}.", rounded_duration(end.at_us)));
         }
-        Outcome { end_us: end.at_us, topic: topic.clone(), sentences }
+        SliderEnding { end_us: end.at_us, topic: topic.clone(), sentences }
     };
     ends.iter().zip(told).map(outcome).collect()
 }

@@ -18,7 +18,7 @@ use system_api::{Cluster, Events, Unhashed};
 
 use crate::display;
 
-type Outcome = Result<mvcc::Response, Error>;
+type ReferenceResult = Result<mvcc::Response, Error>;
 
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Linearizability {
@@ -37,7 +37,7 @@ struct PendingCall {
     /// The value of `completed` when the call began.
     earliest: Index,
     /// The entry of a write, and its result.
-    applied: Option<(Index, Outcome)>,
+    applied: Option<(Index, ReferenceResult)>,
 }
 
 impl Default for Linearizability {
@@ -55,7 +55,7 @@ fn linearizable_request(call: &Call) -> Option<&mvcc::Request> {
 }
 
 /// The store's result; none if a member or the network failed.
-fn outcome(result: Result<&Reply, &CallError>) -> Option<Outcome> {
+fn outcome(result: Result<&Reply, &CallError>) -> Option<ReferenceResult> {
     match result {
         Ok(Reply { response: Response::Store(response), .. }) => Some(Ok(response.clone())),
         Err(CallError::Etcd(error)) if *error < Error::NoLeader => Some(Err(*error)),
@@ -63,7 +63,7 @@ fn outcome(result: Result<&Reply, &CallError>) -> Option<Outcome> {
     }
 }
 
-fn describe(outcome: &Outcome) -> String {
+fn describe(outcome: &ReferenceResult) -> String {
     match outcome {
         Ok(response) => format!("revision {}", response.revision()),
         Err(error) => format!("“{error}”"),
@@ -117,7 +117,7 @@ impl Linearizability {
         &self,
         pending: &PendingCall,
         request: &mvcc::Request,
-        actual: &Outcome,
+        actual: &ReferenceResult,
     ) -> Result<Index, String> {
         if request.is_read_only() {
             let states = || self.states.range(pending.earliest..);

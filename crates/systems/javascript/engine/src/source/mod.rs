@@ -126,12 +126,12 @@ impl Prepared {
     }
 }
 
-type Outcome = Flow<Rc<Prepared>>;
+type Preparation = Flow<Rc<Prepared>>;
 
 thread_local! {
     /// Every node, restart and seed begins with the same names and texts.
     /// Like the sandboxes, it may outlive boa's heap.
-    static CACHE: ManuallyDrop<RefCell<VecDeque<(String, String, Outcome)>>> =
+    static CACHE: ManuallyDrop<RefCell<VecDeque<(String, String, Preparation)>>> =
         const { ManuallyDrop::new(RefCell::new(VecDeque::new())) };
 }
 
@@ -172,7 +172,7 @@ fn failure(file: &str, SyntaxError { message, line, is_unsupported }: SyntaxErro
     Failure { kind, message, location }
 }
 
-fn cached(name: &str, text: &str) -> Outcome {
+fn cached(name: &str, text: &str) -> Preparation {
     CACHE.with(|cache| {
         let mut cache = cache.borrow_mut();
         if let Some((.., prepared)) = cache.iter().find(|it| it.0 == name && it.1 == text) {
@@ -185,7 +185,7 @@ fn cached(name: &str, text: &str) -> Outcome {
     })
 }
 
-fn prepare(name: &str, text: &str) -> Outcome {
+fn prepare(name: &str, text: &str) -> Preparation {
     let tree = Tree::parse(name, text)?;
     labels::check(&tree)?;
     let mut edits = Edits::default();

@@ -23,7 +23,7 @@ const DISTANCE: (f64, f64) = (22.0, 170.0);
 const SPACING: (f64, f64) = (8.0, 70.0);
 
 /// One way to draw some peers and clients, at any size from its minimum up.
-pub(super) struct Figure {
+pub(super) struct Formation {
     polygon: Rc<Polygon>,
     lines: Vec<Line>,
     preference: f64,
@@ -98,7 +98,7 @@ impl Line {
     }
 }
 
-impl Figure {
+impl Formation {
     /// All figures for these numbers of peers and clients. Clients prefer the edge `outer`, and
     /// avoid the edge `far`.
     pub(super) fn all(
