@@ -1,5 +1,5 @@
 //! Enlarges the facts that a caption is about, as far as the space around them allows: lines in the
-//! labels of nodes, and the countdown of a key.
+//! labels of nodes, and the card of a key.
 //!
 //! It is the last step of a layout, and moves nothing else. A run that plays has no spotlight, so
 //! labels change their size only at a stop.
@@ -20,7 +20,7 @@ const MODEST_FACTOR: f64 = 1.3;
 const CLEARANCE: f64 = 3.0;
 
 pub(super) fn subjects(scene: &Scene, layout: &mut Layout) {
-    countdowns(layout);
+    key_card(layout);
     labels(scene, layout);
 }
 
@@ -106,13 +106,10 @@ fn rows_to_enlarge(label: &Label, actor: &Actor, scene: &Scene) -> Vec<Rect> {
     rows
 }
 
-/// Enlarges the card of a key in the spotlight, if it counts down. It grows away from the clients.
-fn countdowns(layout: &mut Layout) {
+/// Enlarges the card of a key in the spotlight. It grows away from the clients.
+fn key_card(layout: &mut Layout) {
     let Some(tree) = &layout.tree else { return };
-    let is_subject = |card: &TreeCard| {
-        card.prominence == Prominence::Highlighted
-            && card.gauge.as_ref().is_some_and(|gauge| gauge.has_reading)
-    };
+    let is_subject = |card: &TreeCard| card.prominence == Prominence::Highlighted;
     let subjects = (0..tree.cards.len()).filter(|index| is_subject(&tree.cards[*index]));
     // Of several, the one that has room would seem to matter more.
     let [index] = subjects.collect::<Vec<_>>()[..] else { return };
