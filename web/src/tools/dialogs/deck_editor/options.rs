@@ -30,11 +30,8 @@ impl Form<'_> {
                 Some(ConceptFigure::ByzantineQuorums) => "Byzantine quorums: 3f + 1",
                 Some(ConceptFigure::RaftRoles) => "The roles of Raft",
             };
-            html! {
-                <option value={figure.map_or("", ConceptFigure::name)} selected={card.figure == figure}>
-                    { label }
-                </option>
-            }
+            let value = figure.map_or("", ConceptFigure::name);
+            html! { <option {value} selected={card.figure == figure}>{ label }</option> }
         };
         html! {
             <label class="form-field wide">
