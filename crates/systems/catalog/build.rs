@@ -20,12 +20,13 @@ fn main() -> io::Result<()> {
         plain += &deck_entry(&name(&deck.with_extension("")), &deck)?;
     }
     fs::write(out.join("decks.rs"), format!("&[{plain}]"))?;
-    let (mut decks, mut others, mut titles) = (String::new(), String::new(), String::new());
+    let [mut decks, mut outlines, mut others, mut titles] = [const { String::new() }; 4];
     for lesson in entries(Path::new(LESSONS))?.iter().filter(|path| path.is_dir()) {
         titles += &title_entry(lesson)?;
         for file in entries(lesson)? {
             if name(&file) == "deck.toml" {
                 decks += &deck_entry(&name(lesson), &file)?;
+                outlines += &entry(&name(lesson), &outline(&fs::read_to_string(&file)?));
             } else {
                 let text = fs::read_to_string(&file)?;
                 writeln!(others, "({:?}, {:?}, {text:?}),", name(lesson), name(&file))
@@ -34,6 +35,7 @@ fn main() -> io::Result<()> {
         }
     }
     fs::write(out.join("lesson_decks.rs"), format!("&[{decks}]"))?;
+    fs::write(out.join("lesson_outlines.rs"), format!("&[{outlines}]"))?;
     fs::write(out.join("exercise_titles.rs"), format!("&[{titles}]"))?;
     fs::write(out.join("lesson_code.rs"), format!("&[{others}]"))
 }
@@ -60,9 +62,38 @@ fn write_retired(out: &Path) -> io::Result<()> {
     fs::write(out.join("retired_ids.rs"), format!("&[{ids}]"))
 }
 
-/// A `DeckFile`, as an element of a Rust array.
 fn deck_entry(name: &str, path: &Path) -> io::Result<String> {
-    Ok(format!("DeckFile {{ name: {name:?}, text: {:?} }},\n", deck_text(path)?))
+    Ok(entry(name, &deck_text(path)?))
+}
+
+/// A `DeckFile`, as an element of a Rust array.
+fn entry(name: &str, text: &str) -> String {
+    format!("DeckFile {{ name: {name:?}, text: {text:?} }},\n")
+}
+
+/// A deck with what the gallery lists and searches. A slide with a run becomes a card with its title.
+fn outline(deck: &str) -> String {
+    const HEADER: &str = "\n[[slide]]\n";
+    let mut blocks = deck.split(HEADER);
+    let mut kept = blocks.next().unwrap_or_default().to_owned();
+    for slide in blocks {
+        kept += HEADER;
+        let has_exercise = slide.contains("\nexercise = ");
+        let keys = if has_exercise {
+            &["id", "title", "subtitle", "exercise"][..]
+        } else {
+            &["id", "title"]
+        };
+        for key in keys {
+            let own = slide.lines().find(|line| line.split(" = ").next() == Some(key));
+            kept.extend(own.into_iter().flat_map(|line| [line, "\n"]));
+        }
+        if let Some((_, rest)) = slide.split_once("\npoints = [") {
+            let (points, _) = rest.split_once("]\n").expect("the list ends");
+            kept.extend(["points = [", points, "]\n"]);
+        }
+    }
+    kept
 }
 
 /// The file of a deck. The built-in decks write their prose between triple quotes, from a new line on.

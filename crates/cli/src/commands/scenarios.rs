@@ -33,7 +33,7 @@ fn list_scenarios(out: &mut dyn Write) -> io::Result<()> {
 
 /// Lists the link and the title of each slide that has a run.
 fn list_slides(built_in: &BuiltIn, out: &mut dyn Write) -> io::Result<()> {
-    let deck = built_in.outline();
+    let deck = built_in.deck();
     let mut rows = Vec::new();
     for (slide, id) in deck.slides.iter().zip(deck.ids()) {
         if !matches!(slide.content, Content::Card(_)) {

@@ -8,7 +8,7 @@ mod write;
 
 pub use self::card::{CELL_MAX, COLUMNS_MAX, Card, ConceptFigure, POINTS_MAX, ROWS_MAX, StopRef};
 pub use self::id::ID_MAX;
-pub use self::read::{DeckError, is_deck, line_of_slide, read, read_outline, read_with};
+pub use self::read::{DeckError, is_deck, line_of_slide, read, read_with};
 pub use self::write::write;
 use crate::{Arrangement, Presentation, SavedRun};
 

@@ -43,7 +43,7 @@ impl BuiltIn {
     }
 
     /// The TOML source. It is empty until the page has loaded its controls, or for a deck with code
-    /// the workbench.
+    /// the part `lessons`.
     pub fn toml(&self) -> &'static str {
         self.text_in(if self.has_code { files_with_code() } else { files_without_code() })
     }
@@ -69,10 +69,11 @@ impl BuiltIn {
         deck.unwrap_or_else(|error| panic!("deck {}: {error}", self.name))
     }
 
-    /// The deck without its code, which need not have loaded.
+    /// The ids, titles and points of its slides, and the card of its exercise. A deck with code has
+    /// those as soon as the workbench has loaded, but no runs.
     pub fn outline(&self) -> Deck {
-        deck::read_outline(self.toml())
-            .unwrap_or_else(|error| panic!("deck {}: {error}", self.name))
+        let text = if self.has_code { self.text_in(outline_files()) } else { self.toml() };
+        deck::read(text).unwrap_or_else(|error| panic!("deck {}: {error}", self.name))
     }
 
     /// The deck that a link to the slide with this id opens. It has that slide even if the slide
@@ -120,9 +121,18 @@ fn files_without_code() -> Option<&'static [DeckFile]> {
 
 fn files_with_code() -> Option<&'static [DeckFile]> {
     system_api::in_part!(
-        javascript,
+        lessons,
         fn lesson_decks() -> &'static [DeckFile] {
             include!(concat!(env!("OUT_DIR"), "/lesson_decks.rs"))
+        }
+    )
+}
+
+fn outline_files() -> Option<&'static [DeckFile]> {
+    system_api::in_part!(
+        javascript,
+        fn lesson_outlines() -> &'static [DeckFile] {
+            include!(concat!(env!("OUT_DIR"), "/lesson_outlines.rs"))
         }
     )
 }

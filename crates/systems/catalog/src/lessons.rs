@@ -1,8 +1,9 @@
 //! The lessons whose protocols are written in JavaScript.
 //!
 //! Each is a folder in `crates/systems/javascript/lessons` with `deck.toml`, `exercise.toml`,
-//! `claims.toml` and the code that those name. The decks come with the workbench, so the gallery can
-//! list them. The release page has the rest in a part that it fetches only when a lesson is opened.
+//! `claims.toml` and the code that those name. The outlines of the decks come with the workbench, so
+//! the gallery can list them. The release page has the rest in a part that it fetches only when a
+//! lesson is opened.
 
 use exercises::Exercise;
 use system_api::SystemEntry;

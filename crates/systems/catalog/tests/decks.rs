@@ -133,6 +133,22 @@ fn slider_replay_drops_captions_and_keeps_digest() {
 }
 
 #[test]
+fn outlines_list_what_their_decks_have() {
+    let listed = |deck: deck::Deck| {
+        let slide = |slide: &deck::Slide| {
+            let points =
+                if let Content::Card(card) = &slide.content { &card.points[..] } else { &[] };
+            (decks::title(slide), points.to_vec())
+        };
+        let slides: Vec<_> = deck.slides.iter().map(slide).collect();
+        (deck.ids(), slides, deck.title, deck.about)
+    };
+    for lesson in synod_catalog::lessons::all() {
+        assert_eq!(listed(lesson.outline()), listed(lesson.deck()), "{}", lesson.name);
+    }
+}
+
+#[test]
 #[ignore = "slow: goes through the built-in decks"]
 fn decks_round_trip() {
     for built_in in course() {

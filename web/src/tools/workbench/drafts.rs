@@ -81,7 +81,7 @@ impl<S: Store> Store for Storage<S> {
     fn keys(&self, prefix: &str) -> Vec<String> {
         let mut keys = self.store.keys(prefix);
         keys.extend(self.unsaved.borrow().keys().filter(|it| it.starts_with(prefix)).cloned());
-        keys.sort();
+        keys.sort_unstable();
         keys.dedup();
         keys
     }

@@ -73,15 +73,6 @@ pub fn read(text: &str) -> Result<Deck, DeckError> {
 
 /// Like [`read`], for a deck whose slides may name files of code.
 pub fn read_with(text: &str, files: &Files<'_>) -> Result<Deck, DeckError> {
-    read_deck(text, Some(files))
-}
-
-/// Like [`read`], but leaves out the code that slides name. That is enough to list the deck.
-pub fn read_outline(text: &str) -> Result<Deck, DeckError> {
-    read_deck(text, None)
-}
-
-fn read_deck(text: &str, files: Option<&Files<'_>>) -> Result<Deck, DeckError> {
     if FILE_MAX < text.len() {
         return Err(FileError::TooLong.into());
     }
@@ -144,7 +135,7 @@ const VISUALS: [&str; 3] = ["figure", "rows", "picture"];
 fn read_slide(
     slide: &Fields<'_>,
     earlier: &[Slide],
-    files: Option<&Files<'_>>,
+    files: &Files<'_>,
 ) -> Result<Slide, FileError> {
     slide.deny_unknown(SLIDE_FIELDS)?;
     check_kind(slide)?;
@@ -160,7 +151,7 @@ fn read_slide(
         }
         (false, false, Some(run)) => {
             let (mut first, mut second) = read_pair(&run)?;
-            if let Some((program, files)) = slide.table("program")?.zip(files) {
+            if let Some(program) = slide.table("program")? {
                 add_programs(&program, files, &mut first, second.as_mut())?;
             }
             Content::Run(Box::new((normalize::run(&first), second.as_ref().map(normalize::run))))

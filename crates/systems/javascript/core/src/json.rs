@@ -66,7 +66,7 @@ impl Json {
             for (name, value) in self.fields() {
                 fields.push(format!("{}:{}", serde_json::Value::from(name), value.sorted().0));
             }
-            fields.sort();
+            fields.sort_unstable();
             Self::new(&format!("{{{}}}", fields.join(",")))
         } else {
             self.clone()

@@ -100,7 +100,7 @@ fn by_type(turns: &Turns, start: usize) -> Vec<Vec<usize>> {
         }
     }
     let mut types: Vec<_> = types.into_values().collect();
-    types.sort();
+    types.sort_unstable();
     types
 }
 
