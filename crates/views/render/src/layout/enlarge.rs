@@ -20,7 +20,7 @@ const MODEST_FACTOR: f64 = 1.3;
 const CLEARANCE: f64 = 3.0;
 
 pub(super) fn subjects(scene: &Scene, layout: &mut Layout) {
-    key_card(layout);
+    key_card(scene, layout);
     labels(scene, layout);
 }
 
@@ -107,7 +107,7 @@ fn rows_to_enlarge(label: &Label, actor: &Actor, scene: &Scene) -> Vec<Rect> {
 }
 
 /// Enlarges the card of a key in the spotlight. It grows away from the clients.
-fn key_card(layout: &mut Layout) {
+fn key_card(scene: &Scene, layout: &mut Layout) {
     let Some(tree) = &layout.tree else { return };
     let is_subject = |card: &TreeCard| card.prominence == Prominence::Highlighted;
     let subjects = (0..tree.cards.len()).filter(|index| is_subject(&tree.cards[*index]));
@@ -115,11 +115,17 @@ fn key_card(layout: &mut Layout) {
     let [index] = subjects.collect::<Vec<_>>()[..] else { return };
     let bounds = tree.cards[index].bounds;
     let origin = Point::new(bounds.centre().x, bounds.bottom());
+    // It may cover the ends of its own lines, but nothing of the others.
+    let of_tree = tree.lines.iter().map(|line| line.route.clone());
+    let of_others = of_tree.filter(|route| !route.crosses(&bounds.inflated(CLEARANCE)));
+    let lines: Vec<Route> = links(scene, layout).chain(of_others).collect();
     let mut scalings = FACTORS.into_iter().map(|factor| Scaling { origin, factor });
     let free = scalings.find(|scaling| {
         let area = scaling.rect(bounds).inflated(CLEARANCE);
         let mut others = layout.obstacles().filter(|other| *other != bounds);
-        layout.stage().encloses(&area) && !others.any(|other| other.overlaps(&area))
+        layout.stage().encloses(&area)
+            && !others.any(|other| other.overlaps(&area))
+            && !lines.iter().any(|line| line.crosses(&area))
     });
     let (Some(scaling), Some(tree)) = (free, &mut layout.tree) else { return };
     let card = &mut tree.cards[index];
@@ -139,10 +145,13 @@ fn key_card(layout: &mut Layout) {
 
 /// The links, and the lines of a tree.
 fn lines(scene: &Scene, layout: &Layout) -> Vec<Route> {
-    let links = layout.connections(scene).into_iter();
-    let links = links.filter_map(|link| Some(layout.route(link.from, link.to)?.into_owned()));
     let of_tree = layout.tree.iter().flat_map(|tree| &tree.lines);
-    links.chain(of_tree.map(|line| line.route.clone())).collect()
+    links(scene, layout).chain(of_tree.map(|line| line.route.clone())).collect()
+}
+
+fn links(scene: &Scene, layout: &Layout) -> impl Iterator<Item = Route> {
+    let links = layout.connections(scene).into_iter();
+    links.filter_map(|link| Some(layout.route(link.from, link.to)?.into_owned()))
 }
 
 /// The dots and the pills. They keep their room, so that no message loses its label.
