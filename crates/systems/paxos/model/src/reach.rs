@@ -35,6 +35,10 @@ pub(crate) fn verdict(config: &Config) -> Verdict {
     }
     let mut ballots = rounds.iter().map(|round| round.proposal.ballot);
     if let Some(ballot) = ballots.find(|ballot| PROPOSERS_MAX <= ballot.proposer.0) {
+        // Only a complete search shows that the run's own proposers are too few.
+        if problem.solve(Some(PROPOSERS_MAX)) == Err(Failure::Limit) {
+            return Verdict::beyond_limit(STATES_MAX);
+        }
         return Verdict::Unknown(format!(
             "They would need ballot {ballot}, but a run has at most {} proposers.",
             number_word(PROPOSERS_MAX.into())

@@ -423,3 +423,17 @@ fn denial(given: &GivenTerm<'_>, needs: &Needs<'_>) -> Denial {
     deniers.sort_by_key(|log| rank(log));
     Denial { term: given.term, base: given.base.to_vec(), deniers, is_best_case: false }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn search_at_its_limit_denies_nothing() {
+        // These logs can occur, but only through a free term.
+        let logs = [vec![1, 2], vec![1, 2], vec![1, 3]];
+        assert!(Search::new(&logs).shortest(None).is_ok());
+        let mut exhausted = Search { states: STATES_MAX, ..Search::new(&logs) };
+        assert!(matches!(exhausted.shortest(None), Err(Failure::Limit)));
+    }
+}
