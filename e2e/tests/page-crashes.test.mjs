@@ -52,3 +52,11 @@ test("Heal all passes over a server that fails again as it starts", async () => 
   assert.deepEqual((await api(page).state()).frame.faults.map((fault) => fault.text), ["s1 is down"]);
   await page.done();
 });
+
+test("a script chooses from a list that is open", async () => {
+  const page = await synod.openPage();
+  await page.click(".speeds");
+  await page.keyboard.press("ArrowDown");
+  await page.selectOption(".speeds", { label: "1/100×" });
+  await assertShows(page, ".speeds:not(:focus)");
+});

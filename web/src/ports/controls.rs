@@ -4,11 +4,12 @@ use std::cell::RefCell;
 
 use gloo_events::{EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
 use web_sys::{Element, Event, HtmlElement, KeyboardEvent, MouseEvent};
 
 use super::events::closest;
 use super::listener::Listener;
-use super::{document, focus, page};
+use super::{document, focus, page, window};
 
 /// The controls that are meant to be pressed many times in a row, such as those that step.
 const REPEATING: &str = "[data-repeats]";
@@ -116,9 +117,11 @@ fn blur_after_click(event: &Event) {
 
 /// A keyboard user keeps the focus, to continue from there.
 fn blur_after_choice(event: &Event) {
-    if let Some(list) = closest(event, "select") {
-        blur_if_clicked(&list);
-    }
+    let Some(list) = closest(event, "select") else { return };
+    // If a script has made the choice while the list is open, the blur fires a second `change`. A
+    // listener must not be called from within itself, so the blur waits until this one has returned.
+    let blur_list = Closure::once_into_js(move || blur_if_clicked(&list));
+    window().queue_microtask(blur_list.unchecked_ref());
 }
 
 fn follow_tab(event: &Event) {
