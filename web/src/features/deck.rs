@@ -200,6 +200,8 @@ impl OpenDeck {
         if is_other_slide {
             let has_rules = self.card().is_none() && has_rules(&session.runs.active);
             view.rules.set_for_slide(self.own_code().filter(|_| has_rules));
+            // On a phone they would squeeze the picture, and their lit line would be out of sight.
+            view.rules.is_open &= !(view.is_narrow)();
         }
         self.stops = Counter::default();
         self.own_suspension_us = None;

@@ -179,3 +179,14 @@ fn captions_stop_where_a_bug_changes_the_run() {
     assert!(user.0.pane().run.saved.config.iter().any(|setting| setting.key == "clock-drift"));
     assert_eq!(user.captions(), written);
 }
+
+#[test]
+fn slide_on_a_phone_shows_its_rule_on_request() {
+    const DECK: &str = "deck = 1\n[[slide]]\nscenario = 'double-vote'\ncode = 'voting'\n";
+    let mut user = User::open("");
+    user.0.view.is_narrow = || true;
+    user.act(|page, fx| page.follow_link(&Link::parse(DECK), fx).unwrap());
+    assert!(!user.0.algorithm().shows_rules());
+    user.toggle_rules();
+    assert_eq!(user.rule().title, "Voting");
+}
