@@ -311,6 +311,7 @@ fn entry_cell(cell: &LogCell, panel: &LogPanel, row: &LogRow, scene: &Scene) -> 
         cell.is_skipped.then_some("is-skipped"),
         (cell.index == row.applied).then_some("is-applied"),
         (!durable).then_some("is-volatile"),
+        cell.has_wide_term().then_some("has-wide-term"),
         prominence_class(scene.spotlight.of_cell(row.actor, cell)),
     );
     let title = format!(

@@ -165,6 +165,11 @@ pub struct LogCell {
 }
 
 impl LogCell {
+    /// Whether its term is wider than one digit, as a ballot is.
+    pub const fn has_wide_term(&self) -> bool {
+        1 < self.term_name.len()
+    }
+
     /// Whether two logs have the same entry. In Multi-Paxos its ballots can differ once it is chosen.
     fn agrees(&self, other: &Self) -> bool {
         self.text == other.text && (self.term == other.term || (self.committed && other.committed))

@@ -24,8 +24,13 @@ pub(super) fn on_cell(
             if row.cell(index).is_some_and(|cell| cell.committed) { "none" } else { "5 3" };
         write_box(out, area, 5.0, &style("none", colour(comparison, theme), 3.0, dashes));
     }
-    if let Some(old) = row.cell(index).and(row.discarded_cell(index)) {
-        replaced(out, if old.text.is_empty() { &old.term_name } else { &old.text }, area, theme);
+    if let Some(current) = row.cell(index)
+        && let Some(old) = row.discarded_cell(index)
+    {
+        let text = if old.text.is_empty() { &old.term_name } else { &old.text };
+        // The tag begins to the right of the term, as in `tables.css`.
+        let indent = if current.has_wide_term() { 11.0 } else { 5.0 };
+        replaced(out, text, Point::new(area.centre().x + indent, area.y - 7.0), theme);
     }
     if let Some(progress) = row.progress.filter(|_| scene.shows_next_index) {
         let y = area.bottom() + 2.0;
@@ -66,8 +71,8 @@ fn colour(comparison: &LogComparison, theme: &Theme) -> &'static str {
 }
 
 /// A tag on the corner of a cell, with the command that it had before.
-fn replaced(out: &mut String, text: &str, cell: Rect, theme: &Theme) {
-    let tag = Rect::new(cell.centre().x + 5.0, cell.y - 7.0, width(text, Face::Note) + 6.0, 14.0);
+fn replaced(out: &mut String, text: &str, top_left: Point, theme: &Theme) {
+    let tag = Rect::new(top_left.x, top_left.y, width(text, Face::Note) + 6.0, 14.0);
     write_box(out, tag, 3.0, &style(theme.panel, theme.bad, 1.5, "none"));
     write_text(
         out,
