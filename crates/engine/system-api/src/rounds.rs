@@ -80,13 +80,15 @@ impl Rounds {
 
     /// A table with a row for each round, a column for its value, and one for each of these nodes.
     pub fn table(&self, title: &str, roster: &Roster, nodes: NodeSet) -> GridPanel {
-        let names = nodes.iter().map(|node| roster.display_name(node));
+        let column = |node: NodeId| GridColumn {
+            actor: Some(node.0),
+            ..GridColumn::new(roster.display_name(node))
+        };
         let duel = if self.has_dueling_proposers(nodes) { ": dueling proposers" } else { "" };
         GridPanel {
             title: format!("{title}{duel}"),
-            columns: std::iter::once("Value".to_owned())
-                .chain(names)
-                .map(GridColumn::new)
+            columns: std::iter::once(GridColumn::new("Value".to_owned()))
+                .chain(nodes.iter().map(column))
                 .collect(),
             rows: self.numbers().into_iter().map(|round| self.row(round, roster, nodes)).collect(),
             rows_max: Self::MAX,
@@ -192,7 +194,9 @@ mod tests {
             record(&mut rounds, 7, node, kind, text);
         }
         let table = table(&rounds);
-        assert_eq!(table.columns, ["Value", "s1", "s2", "s3"].map(|it| GridColumn::new(it.into())));
+        let columns: Vec<_> =
+            table.columns.iter().map(|column| (column.name.as_str(), column.actor)).collect();
+        assert_eq!(columns, [("Value", None), ("s1", Some(0)), ("s2", Some(1)), ("s3", Some(2))]);
         assert_eq!(table.rows.len(), 4, "rounds 1 and 2 are the lowest of six");
         let last = table.rows.last().expect("there are four");
         let texts: Vec<&str> = last.cells.iter().map(|cell| cell.text.as_str()).collect();

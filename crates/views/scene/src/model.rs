@@ -637,12 +637,14 @@ pub struct GridColumn {
     pub name: String,
     /// For a phase, the number of nodes that have reached it, and the number of all nodes.
     pub count: Option<(u64, u64)>,
+    /// The node that the column is about.
+    pub actor: Option<ActorId>,
 }
 
 impl GridColumn {
-    /// A column without a count.
+    /// A column without a count or a node.
     pub const fn new(name: String) -> Self {
-        Self { name, count: None }
+        Self { name, count: None, actor: None }
     }
 }
 

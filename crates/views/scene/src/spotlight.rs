@@ -3,7 +3,9 @@
 
 use std::fmt;
 
-use crate::model::{Actor, ActorId, GridRow, LogCell, LogRow, Packet, Panel, Scene, Shape, Tone};
+use crate::model::{
+    Actor, ActorId, GridColumn, GridRow, LogCell, LogRow, Packet, Panel, Scene, Shape, Tone,
+};
 
 /// A part of a scene that a sentence can be about. It displays as the page's `data-subject`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -126,6 +128,11 @@ impl Spotlight {
             return Prominence::Normal;
         }
         self.prominence(&row.subject)
+    }
+
+    /// Whether a column of a table is about a node that is a subject.
+    pub fn highlights_column(&self, column: &GridColumn) -> bool {
+        column.actor.is_some_and(|actor| self.of_actor(actor) == Prominence::Highlighted)
     }
 }
 

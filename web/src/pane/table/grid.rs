@@ -1,7 +1,7 @@
 //! A table below the stage whose rows are not nodes. Decided cells are solid, and tentative ones
 //! dashed.
 
-use scene::{GridCell, GridPanel, GridRow, Panel, Scene, Spotlight};
+use scene::{GridCell, GridColumn, GridPanel, GridRow, Panel, Scene, Spotlight, Subject};
 use yew::{Html, classes, html};
 
 use crate::ui::spotlight::prominence_class;
@@ -21,9 +21,7 @@ pub(crate) fn grid(panel: &GridPanel, label: String, spotlight: &Spotlight) -> H
                 <thead>
                     <tr class="log-head">
                         <th scope="col" class="log-title">{ panel.title.clone() }</th>
-                        { for panel.columns.iter().map(|column| html! {
-                            <th scope="col">{ column.to_string() }</th>
-                        }) }
+                        { for panel.columns.iter().map(|column| heading(column, spotlight)) }
                     </tr>
                 </thead>
                 <tbody>
@@ -59,6 +57,12 @@ pub(crate) fn reserve_grid(panel: &GridPanel, scene: &Scene) -> Html {
             </div>
         }
     }
+}
+
+fn heading(column: &GridColumn, spotlight: &Spotlight) -> Html {
+    let class = classes!(spotlight.highlights_column(column).then_some("is-subject"));
+    let subject = column.actor.map(|actor| Subject::Actor(actor).to_string());
+    html! { <th scope="col" {class} data-subject={subject}>{ column.to_string() }</th> }
 }
 
 fn row(row: &GridRow, spotlight: &Spotlight) -> Html {

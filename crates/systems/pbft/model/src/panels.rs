@@ -90,6 +90,7 @@ fn table(world: &World<Cluster>, acceptances: &RecentAcceptances, number: SeqNo)
         GridColumn {
             name: phase_name(phase).to_owned(),
             count: Some((count, config.replicas.into())),
+            actor: None,
         }
     };
     GridPanel {

@@ -111,6 +111,10 @@ fn table(
         text(&mut out, &grid.title, Point::new(margin - GAP, y), edges[0] - margin, theme.soft);
     // A count has its own line, because beside the name it would run into the next column.
     let header = |(column, (x, width)): (&scene::GridColumn, (f64, f64))| {
+        if spotlight.highlights_column(column) {
+            let name = Rect::new(x, y, width - GAP, LINE + 2.0 * GAP);
+            super::spotlight::halo(&mut out, (name, 5.0), Tone::Plain, theme);
+        }
         let height = text(&mut out, &column.name, Point::new(x, y), width, theme.soft);
         let Some((reached, all)) = column.count else { return height };
         let below = height - 2.0 * GAP;
