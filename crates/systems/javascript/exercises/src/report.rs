@@ -6,7 +6,7 @@ use view_model::format_duration;
 
 use crate::exercise::setting;
 use crate::random::variation::{DEFAULT_SERVERS, SERVERS_KEY};
-use crate::{Check, Misstep, search, transport};
+use crate::{Check, CheckKind, Misstep, transport};
 
 /// The `source` of a run whose last stop says why a check has failed, as no invariant does.
 pub const FAILED_CHECK: &str = "Failed check";
@@ -38,6 +38,8 @@ pub struct CheckReport {
     pub hint: String,
     /// The number of seeds; `None` for a schedule.
     pub seeds: Option<u32>,
+    /// Whether it is the search.
+    pub is_search: bool,
     /// The number of runs that have passed.
     pub passed: u32,
     /// The number of steps in its runs so far, without those of shrinking.
@@ -104,6 +106,7 @@ impl Report {
             title: check.title.clone(),
             hint: check.hint.clone(),
             seeds: check.seeds(),
+            is_search: matches!(check.kind, CheckKind::Search { .. }),
             passed: 0,
             steps: 0,
             unjudged: None,
@@ -120,7 +123,7 @@ impl Report {
     /// Whether only the search is left, which takes longest.
     pub fn is_searching(&self) -> bool {
         let current = self.checks.iter().find(|check| !check.status.is_final());
-        current.is_some_and(|check| check.title == search::TITLE)
+        current.is_some_and(|check| check.is_search)
     }
 
     /// Whether there are scripted checks, and the code has passed each that applies to it.
