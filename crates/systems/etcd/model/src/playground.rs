@@ -62,11 +62,11 @@ const EXPERIMENTS: &[Experiment] = &[
     },
     Experiment {
         id: "no-quorum",
-        task: "Crash two servers, and let c1 write.",
+        task: "Crash s2 and s3, and let c1 write.",
         question: "Does the write succeed?",
         settings: &[],
-        steps: &[(Then, Crash("s1")), (Then, Crash("s2")), (Then, Press("c1", "put"))],
+        steps: &[(Then, Crash("s2")), (Then, Crash("s3")), (Then, Press("c1", "put"))],
         moment: Answered("c1"),
-        answer: "No. c1 gets an error, and s3 alone is no majority, so it can commit nothing.",
+        answer: "No. s1 alone is no majority, so it cannot commit the write, and c1 gets an error.",
     },
 ];

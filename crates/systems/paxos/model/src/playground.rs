@@ -53,7 +53,7 @@ const EXPERIMENTS: &[Experiment] = &[
         settings: &[],
         steps: &[(Then, Press("c1", "propose")), (AtOnce, Press("c2", "propose"))],
         moment: Answered("c1"),
-        answer: "The value sushi, because ballot 1.2 was higher than ballot 1.1. c1 and c2 both learn it.",
+        answer: "The value sushi. Ballot 1.2 beat 1.1, and sushi was chosen before the higher 2.1 came.",
     },
     Experiment {
         id: "no-quorum",

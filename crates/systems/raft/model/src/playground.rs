@@ -116,7 +116,7 @@ const EXPERIMENTS: &[Experiment] = &[
             (Answered("c1"), Restart("s4")),
             (AtOnce, Press("s4", "timeout")),
         ],
-        moment: AfterMs(32),
+        moment: AfterMs(20),
         answer: "No. s4 lacks the committed x = 7, so all other servers refuse to vote for it.",
     },
     Experiment {

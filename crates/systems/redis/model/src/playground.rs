@@ -62,7 +62,7 @@ const EXPERIMENTS: &[Experiment] = &[
             (Then, Press("c2", "acquire")),
         ],
         moment: Leads("c2"),
-        answer: "c2 does. But c1 is paused and does not know, so both believe that they hold the lock.",
+        answer: "c2 takes it 3 s later. The paused c1 believes all along that it still holds the lock.",
     },
     Experiment {
         id: "fencing",

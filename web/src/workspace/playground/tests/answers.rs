@@ -184,6 +184,7 @@ fn etcd() {
             }),
             ("no-quorum", |run| {
                 assert_eq!(run.requests(), (0, 1));
+                assert!(0 < run.last_ms("s1", "proposed", json!({})));
                 run.play_on(5_000);
                 assert!(run.last_ms("s1", "committed", json!({})) < 0);
                 assert_eq!(run.who("committed", json!({})), ["s1"]);
@@ -218,8 +219,17 @@ fn paxos() {
                 let refusal = json!({"ballot": "1.1", "higher": "1.2"});
                 assert_eq!(run.who("refused-prepare", refusal), ["a1", "a2", "a3"]);
                 assert_eq!(run.who("proposed", json!({"ballot": "1.2", "value": "sushi"})), ["p2"]);
-                assert_eq!(run.who("heard-own", json!({"value": "sushi"})), ["c2"]);
-                assert_eq!(run.who("heard-other", json!({"value": "sushi"})), ["c1"]);
+                assert_eq!(run.chosen(), ["sushi"]);
+                let acceptors = ["a1", "a2", "a3"];
+                let times_ms = |code, ballot| {
+                    let mut all =
+                        acceptors.map(|it| run.last_ms(it, code, json!({"ballot": ballot})));
+                    all.sort_unstable();
+                    all
+                };
+                let [_, chosen_ms, _] = times_ms("accepted", "1.2");
+                let [first_promise_ms, ..] = times_ms("promised-reporting", "2.1");
+                assert!(chosen_ms < first_promise_ms);
             }),
             ("no-quorum", |run| {
                 assert_eq!(run.who("promised", json!({})), ["a3"]);
@@ -314,7 +324,9 @@ fn redis() {
                 assert!(run.last_ms("c2", "ended", json!({})) < expired_ms);
             }),
             ("paused-holder", |run| {
-                assert_eq!(run.who("expired", json!({"holder": "c1"})), ["s1"]);
+                let expired_ms = run.last_ms("s1", "expired", json!({"holder": "c1"}));
+                let granted_ms = run.last_ms("s1", "granted", json!({"holder": "c2"}));
+                assert_eq!((granted_ms - expired_ms + 500) / 1_000, 3);
                 assert_eq!(run.holders(), "c1 and c2");
             }),
             ("fencing", |run| {
