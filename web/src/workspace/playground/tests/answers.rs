@@ -219,6 +219,8 @@ fn paxos() {
                 let refusal = json!({"ballot": "1.1", "higher": "1.2"});
                 assert_eq!(run.who("refused-prepare", refusal), ["a1", "a2", "a3"]);
                 assert_eq!(run.who("proposed", json!({"ballot": "1.2", "value": "sushi"})), ["p2"]);
+                assert_eq!(run.who("heard-own", json!({"value": "sushi"})), ["c2"]);
+                assert_eq!(run.who("heard-other", json!({"value": "sushi"})), ["c1"]);
                 assert_eq!(run.chosen(), ["sushi"]);
                 let acceptors = ["a1", "a2", "a3"];
                 let times_ms = |code, ballot| {
@@ -324,6 +326,7 @@ fn redis() {
                 assert!(run.last_ms("c2", "ended", json!({})) < expired_ms);
             }),
             ("paused-holder", |run| {
+                assert_eq!(run.who("expired", json!({"holder": "c1"})), ["s1"]);
                 let expired_ms = run.last_ms("s1", "expired", json!({"holder": "c1"}));
                 let granted_ms = run.last_ms("s1", "granted", json!({"holder": "c2"}));
                 assert_eq!((granted_ms - expired_ms + 500) / 1_000, 3);

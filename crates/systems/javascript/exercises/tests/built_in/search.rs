@@ -126,6 +126,26 @@ fn searching_step(workload: &str, config: &str, group: &str) -> Step {
 }
 
 #[test]
+fn report_tells_when_schedules_have_passed_and_when_only_the_search_is_left() {
+    let mut checks = write_back().checks;
+    let search = checks.len() - 1;
+    // An author may give any check the title of the search.
+    checks[0].title = checks[search].title.clone();
+    let mut report = Report::waiting(&checks);
+    assert!(!report.has_passed_schedules() && !report.is_searching());
+
+    for schedule in report.checks.iter_mut().filter(|check| check.seeds.is_none()) {
+        schedule.status = Status::Passed;
+    }
+    assert!(report.has_passed_schedules() && !report.is_searching());
+
+    for other in &mut report.checks[..search] {
+        other.status = Status::Passed;
+    }
+    assert!(report.is_searching());
+}
+
+#[test]
 fn search_that_achieves_nothing_is_no_pass() {
     let step = searching_step("consensus", "progress = 'off'", "");
     let report = check(&step, "function report() { return { decided: null }; }", 3);
