@@ -3,16 +3,17 @@
 //!
 //! Each file in `compatibility` was written by the `synod` of the release that it is named after:
 //! `d5d5ce1`, `c6335ca`, `c90ad958` and `6c36164c` came before 1.0, which is `c3476a0c`. 1.1 is
-//! `594f76a2`, 1.2 is `4b165c9d`, 1.3 is `8b373b7d`, 1.4 is `20e97747`, and 1.5 is `7d0a0f5b`.
+//! `594f76a2`, 1.2 is `4b165c9d`, 1.3 is `8b373b7d`, 1.4 is `20e97747`, 1.5 is `7d0a0f5b`,
+//! and 1.6 is `6b3c1ad5`.
 //!
 //! A line has a scenario's `name`, its `file` (`synod scenarios NAME`), its `link` (`synod link`),
 //! and the exit `status` and `digests` of `synod run`. A comparison has two digests, and a deck has
 //! one for each slide. The decks are copies with another title, so that their links hold the whole
 //! deck. The files `-shared.jsonl` have runs that are no scenarios: links with a suspended script,
-//! with code, with a problem or with the display `names` of each run, and their files (`synod show`).
+//! with code, with a problem, with a stopped clock or with the display `names` of each run, and their
+//! files (`synod show`).
 //! `c90ad958-columns.jsonl` has the CSV `header` of the metrics of each deployment. A release has only
-//! what the earlier ones lack: the scenarios of all later releases have the names and the runs of
-//! `6c36164c`.
+//! what the earlier ones lack: the scenarios of 1.0 to 1.5 have the names and the runs of `6c36164c`.
 //!
 //! [`in_process`] plays each stored run once. The command takes several times as long for each, so the
 //! tests that call it take a [`sample`].
@@ -27,6 +28,7 @@ mod grades;
 mod in_process;
 mod lessons;
 mod playgrounds;
+mod rules;
 mod scripted_stops;
 mod talks;
 
@@ -48,9 +50,12 @@ const SHARED_C3476A0C: &str = include_str!("compatibility/c3476a0c-shared.jsonl"
 const SHARED_4B165C9D: &str = include_str!("compatibility/4b165c9d-shared.jsonl");
 const SHARED_20E97747: &str = include_str!("compatibility/20e97747-shared.jsonl");
 const DECKS_20E97747: &str = include_str!("compatibility/20e97747-decks.jsonl");
+const SCENARIOS_6B3C1AD5: &str = include_str!("compatibility/6b3c1ad5.jsonl");
+const SHARED_6B3C1AD5: &str = include_str!("compatibility/6b3c1ad5-shared.jsonl");
+const DECKS_6B3C1AD5: &str = include_str!("compatibility/6b3c1ad5-decks.jsonl");
 
 /// The fixtures whose digests a correction may name.
-const RELEASED_RUNS: [&str; 31] = [
+const RELEASED_RUNS: [&str; 36] = [
     SCENARIOS_C6335CA,
     SCENARIOS_C90AD958,
     SCENARIOS_6C36164C,
@@ -82,6 +87,11 @@ const RELEASED_RUNS: [&str; 31] = [
     scripted_stops::STOPS_7D0A0F5B,
     playgrounds::EXPERIMENTS_7D0A0F5B,
     given_states::GIVEN_STATES_7D0A0F5B,
+    SCENARIOS_6B3C1AD5,
+    SHARED_6B3C1AD5,
+    DECKS_6B3C1AD5,
+    scripted_stops::STOPS_6B3C1AD5,
+    rules::RULES_6B3C1AD5,
 ];
 
 fn fixtures(file: &str) -> impl Iterator<Item = Value> {
@@ -89,18 +99,20 @@ fn fixtures(file: &str) -> impl Iterator<Item = Value> {
 }
 
 fn scenarios() -> impl Iterator<Item = Value> {
-    [SCENARIOS_C6335CA, SCENARIOS_C90AD958, SCENARIOS_6C36164C].into_iter().flat_map(fixtures)
+    [SCENARIOS_C6335CA, SCENARIOS_C90AD958, SCENARIOS_6C36164C, SCENARIOS_6B3C1AD5]
+        .into_iter()
+        .flat_map(fixtures)
 }
 
 fn decks() -> impl Iterator<Item = Value> {
-    let lessons = [DECKS_C90AD958, DECKS_6C36164C, DECKS_C3476A0C, DECKS_20E97747]
+    let lessons = [DECKS_C90AD958, DECKS_6C36164C, DECKS_C3476A0C, DECKS_20E97747, DECKS_6B3C1AD5]
         .into_iter()
         .flat_map(fixtures);
     lessons.chain(talks::all())
 }
 
 fn shared_runs() -> impl Iterator<Item = Value> {
-    [SHARED_6C36164C, SHARED_C3476A0C, SHARED_4B165C9D, SHARED_20E97747]
+    [SHARED_6C36164C, SHARED_C3476A0C, SHARED_4B165C9D, SHARED_20E97747, SHARED_6B3C1AD5]
         .into_iter()
         .flat_map(fixtures)
 }
@@ -342,7 +354,12 @@ fn fixtures_are_unmodified() {
             (16, 0x3408_e426),
             (27, 0x6d8d_6e33),
             (8, 0x2bc9_07cb),
-            (54, 0xe578_3617)
+            (54, 0xe578_3617),
+            (18, 0x43ab_b915),
+            (16, 0xe6f6_a5d3),
+            (2, 0x50e1_9419),
+            (9, 0xabfa_d2f9),
+            (8, 0x36dc_0acc)
         ]
     );
 }

@@ -38,6 +38,7 @@ pub(super) const STOPS_4B165C9D: &str = include_str!("4b165c9d-pause-points.json
 pub(super) const STOPS_8B373B7D: &str = include_str!("8b373b7d-pause-points.jsonl");
 pub(super) const STOPS_20E97747: &str = include_str!("20e97747-pause-points.jsonl");
 pub(super) const STOPS_7D0A0F5B: &str = include_str!("7d0a0f5b-pause-points.jsonl");
+pub(super) const STOPS_6B3C1AD5: &str = include_str!("6b3c1ad5-stops.jsonl");
 /// For each `deck`, the `ids` of the slides that `&slide=1`, `&slide=2` and so on opened.
 pub(super) const SLIDE_NUMBERS_20E97747: &str = include_str!("20e97747-slide-numbers.jsonl");
 pub(super) const CHANGES_594F76A2: &str = include_str!("594f76a2-changes.jsonl");
@@ -54,6 +55,7 @@ fn recorded(field: &'static str) -> impl Iterator<Item = Value> {
         STOPS_8B373B7D,
         STOPS_20E97747,
         STOPS_7D0A0F5B,
+        STOPS_6B3C1AD5,
     ];
     let all = files.into_iter().flat_map(fixtures);
     all.filter(move |it| it.get(field).is_some() && is_same(it)).map(|mut it| {
