@@ -28,9 +28,9 @@ fn report_begins_with_the_prediction() {
 fn reach_has_a_status_for_each_verdict() {
     for (system, settings, verdict, status, has_link) in [
         ("raft", "logs = '1 2, 1, -'", "possible", 0, true),
-        ("raft", "logs = '1, 2, 3'", "impossible", 1, true),
+        ("raft", "logs = ['1', '2', '3']", "impossible", 1, true),
         ("raft", "logs = '1 2 3, 1 3 3'", "impossible", 1, false),
-        ("raft", "logs = '1, 2, 3', spare = 1", "unknown", 2, true),
+        ("raft", "logs = ['1', '2', '3'], spare = 1", "unknown", 2, true),
         ("paxos", "accepted = ['1 x', '2 x', '3 y']", "possible", 0, true),
         ("paxos", "accepted = ['1 x', '1 y']", "impossible", 1, false),
         ("paxos", "accepted = ['1 x', '1 y'], bug = 'ballots-collide'", "unknown", 2, false),
@@ -51,7 +51,8 @@ fn reach_has_a_status_for_each_verdict() {
 #[test]
 fn spares_of_a_playground_do_not_count() {
     let link =
-        synod(&["link", "-"], "system = 'raft'\nconfig = { logs = '1, 2, 3', spare = 2 }").stdout;
+        synod(&["link", "-"], "system = 'raft'\nconfig = { logs = ['1', '2', '3'], spare = 2 }")
+            .stdout;
     synod(&["reach", link.trim()], "").assert_status(2);
     synod(&["reach", &format!("{}&playground=on", link.trim())], "").assert_status(1);
 }
@@ -73,7 +74,7 @@ fn impossible_state_plays_with_a_warning() {
         [("", vec!["impossible-state"]), (", spare = 1", vec![]), (", bug = 'half-quorum'", vec![])]
     {
         let file = format!(
-            "system = 'raft'\nuntil = '1ms'\nexpect = 'holds'\nconfig = {{ logs = '1, 2, 3'{settings} }}"
+            "system = 'raft'\nuntil = '1ms'\nexpect = 'holds'\nconfig = {{ logs = ['1', '2', '3']{settings} }}"
         );
         let run = synod(&["run", "-", "--json"], &file).assert_status(0);
         let report = run.json();
@@ -96,35 +97,49 @@ fn model_check_starts_from_the_state() {
 fn file_is_read_as_it_was_written() {
     #[rustfmt::skip]
     let cases = [
-        ("raft", "logs = \"\"\"\n1 1 1\n2 2\n2 2\n\"\"\"", "s2 and s3 can win", ""),
-        ("raft", "logs = ['S3: 2 5', 'S1: 2 3 4', 'S2: 2 5']", "s2 and s3 can win", ""),
-        ("raft", "logs = ['[1,1]', '[1,1,1]', [1,1,1,2]]", "s2 and s3 can win", ""),
-        ("raft", "logs = ['1:a 1:b 1:c', '2:d 2:e', '2:d 2:e']", "s2 and s3 can win", ""),
-        ("raft", "logs = '1 1 2, 1 1, 1,'", "s1 and s2 can win", "end with server 3?"),
-        ("raft", "logs = '1 1, 1 1,'\nservers = 3", "s1 and s2 can win", ""),
-        ("raft", "logs = \"1 1\\n2, 2 2\"", "s2 and s3 can win", "line 2: Does this line hold 2 servers?"),
-        ("paxos", "accepted = '1.1 x, 2.2 ?,'\nservers = 3", "proposes ? or x", "Is “?” a value?"),
-        ("paxos", "accepted = ['7 x', '⊥', '9 y', '7 x', '5 x']", "proposes y or x", ""),
-        ("paxos", "accepted = ['1.1 x', '2.2 -', '-']", "proposes - or x", "only an accepted proposal"),
+        ("raft", "logs = \"\"\"\n1 1 1\n2 2\n2 2\n\"\"\"", "s2 and s3 can win"),
+        ("raft", "logs = ['S3: 2 5', 'S1: 2 3 4', 'S2: 2 5']", "s2 and s3 can win"),
+        ("raft", "logs = ['[1,1]', '[1,1,1]', [1,1,1,2]]", "s2 and s3 can win"),
+        ("raft", "logs = ['1:a 1:b 1:c', '2:d 2:e', '2:d 2:e']", "s2 and s3 can win"),
+        ("raft", "logs = '1 1 2, 1 1, 1,'", "s1 and s2 can win"),
+        ("raft", "logs = '1 1, 1 1,'\nservers = 3", "s1 and s2 can win"),
+        ("raft", "logs = '2, 2, 1'\nservers = 3", "s1 and s2 can win"),
+        ("raft", "logs = \"S1: 1 1 2\\nS2: 1 1\\nS3-S5: 1\"", "s1, s2, s3, s4 and s5 can win"),
+        ("raft", "logs = ['Rome: 1 2', 'Oslo: 1', 'Bern: 1 2']\n[names]\ns1 = 'Oslo'\ns2 = 'Rome'", "s2 and s3 can win"),
+        ("paxos", "accepted = ['7 x', '⊥', '9 y', '7 x', '5 x']", "proposes y or x"),
+        ("paxos", "accepted = ['Value\tBallot', '5\t2', '5\t2', '7\t1']", "proposes 5"),
     ];
-    for (system, setting, prediction, warning) in cases {
-        let run = synod(
-            &["run", "-"],
-            &format!("system = '{system}'\nuntil = '1ms'\n[config]\n{setting}"),
-        );
+    for (system, setting, prediction) in cases {
+        let file = format!("system = '{system}'\nuntil = '1ms'\n[config]\n{setting}");
+        let run = synod(&["run", "-"], &file).assert_status(0);
         assert!(run.stdout.contains(prediction), "{setting}: {}", run.stdout);
-        assert!(run.stderr.contains(warning), "{setting}: {}", run.stderr);
-        assert_eq!(run.stderr.is_empty(), warning.is_empty(), "{setting}: {}", run.stderr);
+        assert_eq!(run.stderr, "", "{setting}");
     }
 }
 
 #[test]
-fn warning_explains_the_refusal_of_a_misread_table() {
-    let logs = "Name\t1\t2\t3\nS1\t1\t1\t2\nS2\t1\t1\nS3\t1\t1\t3";
-    let run = synod(&["run", "-"], &format!("system = 'raft'\nconfig = {{ logs = {logs:?} }}"));
-    let question = "`logs`, line 1: Does this line hold the indexes?";
-    let stderr = run.assert_status(2).stderr;
-    assert!(stderr.contains(question), "{stderr}");
+fn doubtful_state_has_no_verdict() {
+    let long = format!("logs = ['{0}', '{0}', '{0}']", ["1"; 40].join(" "));
+    for (system, setting, message) in [
+        ("raft", "logs = \"1 2 3\\n1 1 2\\n1 1\\n1\"", "`logs`, line 1: Is “1 2 3” the log"),
+        ("raft", "logs = ['1:1 2:1 3:2', '1:1 2:1']", "item 1: Are these entries index:term?"),
+        ("raft", &long, "`logs` takes 239 characters for all servers together"),
+        ("paxos", "accepted = ['1.1 x', '2.2 -', '-']", "item 2: A line holds only an accepted"),
+        ("paxos", "accepted = '1.1 x, 2.2 ?,'\nservers = 3", "“?” is no value"),
+    ] {
+        for command in ["reach", "link"] {
+            let file = format!("system = '{system}'\n[config]\n{setting}");
+            synod(&[command, "-"], &file).assert_error(message);
+        }
+    }
+}
+
+#[test]
+fn history_has_the_names_and_survives_disjoint_quorums() {
+    let file = "system = 'paxos'\nnames = { s1 = 'Oslo' }\n[config]\nphase1-quorum = 1\n\
+                phase2-quorum = 1\naccepted = ['1.3 y', '1.4 y', '2.4 x']";
+    let report = synod(&["reach", "-", "--json"], file).assert_status(0).json();
+    synod(&["show", report["link"].as_str().unwrap()], "").assert_prints("a1 = \"Oslo\"");
 }
 
 #[test]

@@ -1,13 +1,15 @@
 //! A link keeps the given state that `20e97747` read from it, although files are read more freely.
-//! A file keeps the state that `7d0a0f5b` read from it, even if that is not what its author meant.
+//! A file in a notation of the manual keeps the state that `7d0a0f5b` read from it. Any other is
+//! read as its author meant it, or has a question.
 //!
 //! A line of `7d0a0f5b-given-states.jsonl` has a `file`, the `rows` that `synod show` wrote for it, and
 //! the `status` and `digests` of `synod run`. `in_manual` tells whether it has a notation of the
 //! manual, and only one meaning.
 
 use catalog::playground::given;
+use run_format::FileError;
 use run_format::given::EMPTY_ROW;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::in_process::{linked_runs, play};
 use super::{SHARED_20E97747, assert_equal_results, expected, fixtures, named, text};
@@ -26,15 +28,15 @@ fn links_keep_their_digests_through_a_file() {
 }
 
 #[test]
-fn file_with_a_trailing_comma_opens_with_a_warning() {
+fn file_with_a_trailing_comma_keeps_its_servers() {
     let run = synod(&["run", "-", "--json"], text(&named(SHARED_20E97747, TRAILING_COMMA), "file"));
     assert_eq!(run.json()["prediction"]["candidates"].as_array().unwrap().len(), 3);
-    assert!(run.stderr.contains("a dash after the last comma"), "{}", run.stderr);
 }
 
 #[test]
 fn files_keep_their_rows_and_digests() {
-    assert_equal_results(fixtures(GIVEN_STATES_7D0A0F5B), |fixture| {
+    let in_manual = fixtures(GIVEN_STATES_7D0A0F5B).filter(|fixture| fixture["in_manual"] == true);
+    assert_equal_results(in_manual, |fixture| {
         let file = text(fixture, "file");
         let runs = linked_runs(file);
         // `synod show` writes a dash for an empty row.
@@ -45,11 +47,28 @@ fn files_keep_their_rows_and_digests() {
     });
 }
 
+/// The rows of the files that were misread, and now are read rightly.
+const CORRECTED: &[(&str, &str)] = &[
+    ("range", "1 1 2, 1 1 2, 1 1, 1 1, 1 1"),
+    ("shared-row", "1 1 2, 1 1 2, 1 1"),
+    ("value-first", "1.1 8, -, 2.1 5"),
+    ("unknown-corner", "1 2, 1"),
+];
+
 #[test]
-fn only_doubtful_files_have_a_warning_with_their_line() {
-    assert_equal_results(fixtures(GIVEN_STATES_7D0A0F5B), |fixture| {
-        let warnings = run_format::file::warnings(text(fixture, "file"));
-        assert!(warnings.iter().all(|warning| warning.contains("`, line ")), "{warnings:?}");
-        [fixture["in_manual"].clone(), json!(warnings.is_empty())]
+fn other_files_are_read_rightly_or_have_a_question() {
+    let others = fixtures(GIVEN_STATES_7D0A0F5B).filter(|fixture| fixture["in_manual"] == false);
+    let read = |fixture: &Value| match run_format::file::read(text(fixture, "file")) {
+        Ok(run) => Some(given::rows(&run).join(", ")),
+        Err(FileError::Doubt { .. }) => None,
+        Err(error) => panic!("{error}"),
+    };
+    assert_equal_results(others.filter(|fixture| read(fixture).is_some()), |fixture| {
+        let released: Vec<String> = serde_json::from_value(fixture["rows"].clone()).unwrap();
+        let corrected = CORRECTED.iter().find(|(name, _)| fixture["name"] == *name);
+        [
+            json!(corrected.map_or(released.join(", "), |(_, rows)| (*rows).to_owned())),
+            json!(read(fixture)),
+        ]
     });
 }

@@ -9,7 +9,7 @@ mod repair;
 mod write;
 
 pub use self::document::write_document;
-pub use self::given::warnings;
+pub use self::given::DoubtfulState;
 pub use self::multiline::StringTracker;
 pub use self::read::{
     FILE_MAX, Fields, FileError, line_of, read, read_second, read_setup_and_script, syntax_error,

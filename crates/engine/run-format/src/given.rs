@@ -3,17 +3,17 @@
 //! A run stores the state as one setting, with a *row* for each server: `1 1 2, 1, -`. This module
 //! only finds the rows, and their system checks them. It never sees a link, which has that form.
 //!
-//! Invariant: a text that can mean two things, or that leaves the notations of the manual, has a
-//! [`Reading::doubt`] or an error. The dialog stops at a doubt. A file opens with it as a warning, so
-//! a doubt never changes the rows.
+//! Invariant: a text that can mean two things has no reading, only a [`Doubt`].
 
-mod line;
-mod listed;
+mod label;
+mod row;
+mod table;
 #[cfg(test)]
 mod tests;
 
-use self::line::{Header, Label};
-use self::listed::Layout;
+use self::label::Label;
+use self::table::Table;
+use crate::DisplayNames;
 use crate::check::TEXT_MAX;
 use crate::text::normalize_newlines;
 
@@ -31,36 +31,6 @@ pub enum Notation {
     Acceptors,
 }
 
-/// The state that a text describes.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Reading {
-    /// In the order of their servers.
-    pub rows: Vec<Row>,
-    /// The most pressing reason why the rows may not be what the text means.
-    pub doubt: Option<Doubt>,
-}
-
-/// A place that can mean something else, or that is in no notation of the manual.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Doubt {
-    /// Its line, and a question or what to enter.
-    pub remark: Remark,
-    kind: Kind,
-}
-
-/// What settles a doubt. The most pressing kind comes first.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Kind {
-    /// A row may be the header, which would explain all other doubts. Yes replaces it by this line.
-    Header(String),
-    /// Only another text will do.
-    Refusal,
-    /// The text can mean two things. Yes takes the rows as they were read.
-    Question,
-    /// The same, for a line that is merely written in another way.
-    Spelling,
-}
-
 /// What one server has on disk.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
@@ -68,19 +38,23 @@ pub struct Row {
     pub line: usize,
     /// Its stored form.
     pub text: String,
-    label: Option<Label>,
-    /// The row as it was written, and the offset at which its label ends.
-    source: String,
-    content_start: usize,
 }
 
-/// An error or a question about one line.
+/// Why a text has no reading.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Remark {
+pub struct Doubt {
     /// The index of the line.
     pub line: usize,
-    /// A message for the user.
+    /// A question, or what to change.
     pub message: String,
+    /// If it is a question, the text that answers it with yes.
+    pub confirmed: Option<String>,
+}
+
+impl Doubt {
+    fn at(line: usize, message: impl Into<String>) -> Self {
+        Self { line, message: message.into(), confirmed: None }
+    }
 }
 
 /// The rows in the stored value of the setting.
@@ -105,309 +79,194 @@ pub fn stored_value(rows: &[&str]) -> String {
 impl Notation {
     /// Writes stored rows with a label on each line, which leaves no doubt about their servers.
     pub fn write(self, rows: &[&str]) -> String {
-        let lines = (1..).zip(rows).map(|(number, row)| self.label(number) + row);
+        let letter = if self == Self::Logs { 's' } else { 'a' };
+        let lines = (1..).zip(rows).map(|(number, row)| format!("{letter}{number}: {row}"));
         lines.collect::<Vec<_>>().join("\n")
     }
 
-    fn label(self, number: usize) -> String {
-        match self {
-            Self::Logs => format!("s{number}: "),
-            Self::Acceptors => format!("a{number}: "),
-        }
-    }
-
-    /// The text that answers the doubt about a text with yes, if that doubt is a question.
-    pub fn confirm(self, text: &str, reading: &Reading) -> Option<String> {
-        let Doubt { remark, kind } = reading.doubt.as_ref()?;
-        match kind {
-            Kind::Header(header) => {
-                let text = normalize_newlines(text);
-                let mut lines: Vec<&str> = text.lines().collect();
-                *lines.get_mut(remark.line)? = header;
-                Some(lines.join("\n"))
-            }
-            Kind::Question | Kind::Spelling if !reading.rows.is_empty() => {
-                Some(self.write(&reading.texts()))
-            }
-            Kind::Refusal | Kind::Question | Kind::Spelling => None,
-        }
-    }
-
-    /// Reads a text with a line for each server, or with commas between the servers.
-    pub fn read(self, text: &str) -> Result<Reading, Remark> {
+    /// Reads a text with a line for each server, or with commas between the servers. The rows are in
+    /// the order of their servers, which a label may call by these names.
+    pub fn read(self, text: &str, names: &DisplayNames) -> Result<Vec<Row>, Doubt> {
         check_length(text.len())?;
-        let text = line::plain(&normalize_newlines(text));
-        let lines: Vec<&str> = text.lines().collect();
-        let has_cells = lines.iter().any(|text| text.trim_start().contains('\t'));
-        let mut reader = Reader::new(self);
-        reader.is_one_line = lines.iter().filter(|text| !line::is_decoration(text)).count() == 1;
-        for (index, text) in lines.iter().enumerate() {
-            let next = lines.get(index + 1).copied().unwrap_or_default();
-            if text.trim().is_empty() {
-                reader.blank_lines.push((index, has_cells && text.contains('\t')));
-            } else if line::is_decoration(text) {
-                reader.decorations.push((index, text.trim().to_owned()));
-            } else if !reader.skip_header(index, text, next)? {
-                reader.add_line(index, text)?;
-            }
+        let text = plain(&normalize_newlines(text));
+        let mut lines: Vec<Line<'_>> = text.lines().enumerate().collect();
+        lines.retain(|(_, line)| !line.trim_start().starts_with("```"));
+        let mut reader = Reader::new(self, names);
+        if let [only] = filled(&lines)[..]
+            && let Some(items) = reader.split_list(only)
+        {
+            lines = items;
         }
-        reader.settle_blank_lines();
-        reader.doubt_decorations();
-        reader.doubt_first_row();
-        reader.finish()
+        reader.read(&lines)
     }
 
     /// Reads a list with an item for each server. The items count as lines.
-    pub fn read_list(self, items: &[String]) -> Result<Reading, Remark> {
+    pub fn read_list(self, items: &[&str], names: &DisplayNames) -> Result<Vec<Row>, Doubt> {
         check_length(items.iter().map(|item| item.len() + 1).sum())?;
-        let mut reader = Reader::new(self);
-        for (index, item) in items.iter().enumerate() {
-            let item = line::plain(item);
-            let next = items.get(index + 1).map_or("", String::as_str);
-            if !reader.skip_header(index, &item, next)? {
-                reader.add_row(index, &item)?;
+        let items: Vec<String> = items.iter().map(|item| plain(or_empty_row(item))).collect();
+        let lines: Vec<Line<'_>> = items.iter().map(String::as_str).enumerate().collect();
+        Reader { is_list: true, ..Reader::new(self, names) }.read(&lines)
+    }
+}
+
+/// The index and the text of a line.
+type Line<'a> = (usize, &'a str);
+
+/// A line that has been read, before it is known which servers it is for.
+struct Entry {
+    line: usize,
+    labels: Vec<Label>,
+    /// Its log or proposal as it was written, word by word.
+    words: Vec<String>,
+    /// The stored form of that.
+    text: String,
+}
+
+struct Reader<'a> {
+    notation: Notation,
+    names: &'a DisplayNames,
+    /// Whether the text itself has said where each server's row begins and ends.
+    is_list: bool,
+    /// The first question. Reading goes on as if the answer were yes.
+    question: Option<Doubt>,
+}
+
+impl<'a> Reader<'a> {
+    const fn new(notation: Notation, names: &'a DisplayNames) -> Self {
+        Self { notation, names, is_list: false, question: None }
+    }
+
+    fn ask(&mut self, line: usize, question: impl Into<String>) {
+        self.question.get_or_insert(Doubt::at(line, question));
+    }
+
+    /// The rows of the only line, if that lists several servers: `1 1 2, 1, -`.
+    fn split_list<'t>(&mut self, (line, text): Line<'t>) -> Option<Vec<Line<'t>>> {
+        let text = text.trim();
+        let nested = row::within(text, "[]").filter(|inner| inner.starts_with(['[', '(']));
+        let mut items = row::split(nested.unwrap_or(text), &[',', ';']);
+        items.pop_if(|last| last.is_empty());
+        // `S1: 1, 1, 2` and `S1, S2: 1` are one row each.
+        let has_label =
+            |item: &&str| label::split(item, self.names).is_some_and(|(_, rest)| !rest.is_empty());
+        if items.len() < 2 || items.iter().any(has_label) && !items.iter().all(has_label) {
+            return None;
+        }
+        if items.iter().all(|item| is_number(item)) {
+            let (count, advice) = (items.len(), "For one log, put spaces between its terms");
+            self.ask(line, format!("Are these {count} servers with one entry each? {advice}"));
+        } else if items.contains(&"") {
+            self.ask(line, "Is the gap in this list a server? Write a dash for it");
+        }
+        self.is_list = true;
+        Some(items.into_iter().map(|item| (line, or_empty_row(item))).collect())
+    }
+
+    fn read(mut self, lines: &[Line<'_>]) -> Result<Vec<Row>, Doubt> {
+        let (table, body) = Table::find(lines, &self)?;
+        let mut entries = Vec::new();
+        let mut gaps = Vec::new();
+        for &(line, text) in body {
+            match table.entry((line, text), &mut self)? {
+                Some(entry) => entries.push(entry),
+                None => gaps.push(line),
             }
         }
-        reader.finish()
+        self.ask_about_positions(&table, &entries, &gaps);
+        self.read_as_index_and_term(&mut entries)?;
+        let rows = label::order(&entries, &mut self)?;
+        let Some(mut question) = self.question else { return Ok(rows) };
+        let texts: Vec<&str> = rows.iter().map(|row| row.text.as_str()).collect();
+        question.confirmed = Some(self.notation.write(&texts));
+        Err(question)
+    }
+
+    /// Without labels a row belongs to a server by its position, so every line matters.
+    fn ask_about_positions(&mut self, table: &Table, entries: &[Entry], gaps: &[usize]) {
+        let [first, .., last] = entries else { return };
+        let is_between = |line: &&usize| (first.line..last.line).contains(line);
+        if first.labels.is_empty()
+            && let Some(line) = gaps.iter().find(is_between)
+        {
+            self.ask(*line, "Is this line only a gap? For a server, write a single dash");
+        }
+        // A row of indexes looks just like a log, and in a spreadsheet its title like a name.
+        let may_be_title = table.has_cells() && matches!(first.labels[..], [Label::Name(_)]);
+        if (first.labels.is_empty() || may_be_title)
+            && !(self.is_list || table.has_header())
+            && 1 < first.words.len()
+            && first_index(&first.words) == Some(1)
+            && entries.iter().all(|entry| entry.words.len() <= first.words.len())
+        {
+            let advice = "If these are the indexes, begin the line with “index:”";
+            self.ask(first.line, format!("Is “{}” the log of a server? {advice}", first.text));
+        }
+    }
+
+    /// `1:1 2:1 3:2` fits `term:command`, but logs that all count like this are rather `index:term`.
+    fn read_as_index_and_term(&mut self, entries: &mut [Entry]) -> Result<(), Doubt> {
+        let mut logs = Vec::new();
+        for entry in entries.iter_mut().filter(|entry| !entry.words.is_empty()) {
+            let Some((start, terms)) = row::as_index_and_term(&entry.words) else { return Ok(()) };
+            logs.push((entry, start, terms));
+        }
+        let Some(&(ref first, start, _)) = logs.first() else { return Ok(()) };
+        let line = first.line;
+        if logs.iter().any(|(_, other, _)| *other != start) {
+            return Ok(());
+        }
+        if start != 1 {
+            let message = "These entries may be index:term. Write only their terms, from index 1";
+            return Err(Doubt::at(line, message));
+        }
+        self.ask(line, "Are these entries index:term? For term:command, leave out the commands");
+        for (entry, _, terms) in logs {
+            entry.text = terms;
+        }
+        Ok(())
     }
 }
 
-impl Reading {
-    /// The stored form of each row.
-    pub fn texts(&self) -> Vec<&str> {
-        self.rows.iter().map(|row| row.text.as_str()).collect()
-    }
-}
-
-impl Doubt {
-    fn new(kind: Kind, line: usize, message: String) -> Self {
-        Self { remark: Remark { line, message }, kind }
-    }
-}
-
-fn check_length(bytes: usize) -> Result<(), Remark> {
+fn check_length(bytes: usize) -> Result<(), Doubt> {
     if INPUT_MAX < bytes {
-        let message = format!("This text has {bytes} bytes; shorten it to {INPUT_MAX}");
-        return Err(Remark { line: 0, message });
+        return Err(Doubt::at(
+            0,
+            format!("This text has {bytes} bytes; shorten it to {INPUT_MAX}"),
+        ));
     }
     Ok(())
 }
 
-struct Reader {
-    notation: Notation,
-    rows: Vec<Row>,
-    doubts: Vec<Doubt>,
-    header: Option<Header>,
-    /// The index and the text of each line that was skipped as a header.
-    header_lines: Vec<(usize, String)>,
-    /// The same for rules, fences and lone brackets.
-    decorations: Vec<(usize, String)>,
-    is_one_line: bool,
-    /// Whether the last line had only a label, so that its content may follow.
-    awaits_content: bool,
-    /// The index of each blank line, and whether it is a row of empty cells.
-    blank_lines: Vec<(usize, bool)>,
+fn filled<'t>(lines: &[Line<'t>]) -> Vec<Line<'t>> {
+    lines.iter().copied().filter(|(_, text)| !text.trim().is_empty()).collect()
 }
 
-impl Reader {
-    fn new(notation: Notation) -> Self {
-        Self {
-            notation,
-            rows: Vec::new(),
-            doubts: Vec::new(),
-            header: None,
-            header_lines: Vec::new(),
-            decorations: Vec::new(),
-            is_one_line: false,
-            awaits_content: false,
-            blank_lines: Vec::new(),
-        }
-    }
+pub(crate) fn or_empty_row(item: &str) -> &str {
+    if item.trim().is_empty() { EMPTY_ROW } else { item }
+}
 
-    fn doubt(&mut self, line: usize, message: String) {
-        self.doubts.push(Doubt::new(Kind::Question, line, message));
-    }
+/// The text without invisible characters and Markdown's marks, and with ASCII for wide characters
+/// and subscripts.
+fn plain(text: &str) -> String {
+    let convert = |character: char| match character {
+        '\u{feff}' | '\u{200b}'..='\u{200d}' | '\u{2060}' => None,
+        '！'..='～' => char::from_u32(u32::from(character) - u32::from('！') + u32::from('!')),
+        '₀'..='₉' => char::from_digit(u32::from(character) - u32::from('₀'), 10),
+        '⟨' => Some('('),
+        '⟩' => Some(')'),
+        '“' | '”' => Some('"'),
+        _ if character.is_whitespace() && !character.is_ascii() => Some(' '),
+        _ => Some(character),
+    };
+    text.replace("**", "").chars().filter_map(convert).collect()
+}
 
-    /// Returns whether this line is a header, which only a line above all servers can be.
-    fn skip_header(&mut self, line: usize, text: &str, next: &str) -> Result<bool, Remark> {
-        if !self.rows.is_empty() {
-            return Ok(false);
-        }
-        let Some(header) = self.notation.header(text, next) else { return Ok(false) };
-        if let Some(first @ 2..) = header.first_index {
-            let message = format!("These indexes begin at {first}; enter the logs from index 1");
-            return Err(Remark { line, message });
-        }
-        self.header = Some(header);
-        self.header_lines.push((line, text.to_owned()));
-        self.blank_lines.clear();
-        Ok(true)
-    }
+/// The first of these words, if they are consecutive numbers.
+fn first_index(words: &[impl AsRef<str>]) -> Option<u64> {
+    let first = u64::from(words.first()?.as_ref().parse::<u32>().ok()?);
+    (first..).zip(words).all(|(index, word)| word.as_ref().parse() == Ok(index)).then_some(first)
+}
 
-    fn add_line(&mut self, line: usize, text: &str) -> Result<(), Remark> {
-        let mut rows: Vec<&str> = text.split(',').map(str::trim).collect();
-        let is_stored = self.is_one_line && rows.iter().all(|row| self.notation.is_stored(row));
-        if !is_stored {
-            let Some(listed) = self.notation.rows_in(text) else { return self.add_row(line, text) };
-            rows = listed;
-        }
-        let has_final_comma = rows.pop_if(|last| last.is_empty()).is_some();
-        let count = rows.len();
-        if self.is_one_line && count > 1 && rows.iter().all(|row| row.parse::<u64>().is_ok()) {
-            let advice = "For one log, put spaces between its terms";
-            self.doubt(line, format!("Are these {count} servers with one entry each? {advice}"));
-        } else if self.is_one_line && has_final_comma {
-            let advice = "For one more, put a dash after the last comma";
-            self.doubt(line, format!("Does the list end with server {count}? {advice}"));
-        } else if rows.contains(&"") {
-            self.doubt(line, "Is the gap in this list a server? Write a dash for it".to_owned());
-        } else if !self.is_one_line || line::squeezed(text) != line::squeezed(&rows.join(",")) {
-            let servers = if count == 1 { "one server" } else { &format!("{count} servers") };
-            let advice = "Separate the servers by lines or by commas alone";
-            self.doubt(line, format!("Does this line hold {servers}? {advice}"));
-        }
-        for (index, row) in rows.iter().enumerate() {
-            self.add_row(line, row)?;
-            // In `S1, S2: 1 1`, the first label has no colon and no row of its own.
-            if self.awaits_content && index + 1 < count && !row.contains([':', ')']) {
-                let labels = text.split(':').next().unwrap_or(text);
-                self.doubts.push(listed::shared_row(line, labels.trim()));
-            }
-        }
-        Ok(())
-    }
-
-    fn add_row(&mut self, line: usize, text: &str) -> Result<(), Remark> {
-        let (label, content) =
-            match self.header.as_ref().and_then(|header| header.split_label(text)) {
-                Some((label, content)) => (Some(label), content),
-                None => self.notation.split_label(text),
-            };
-        let row = self.notation.row(content).map_err(|message| Remark { line, message })?;
-        let is_continuation = self.awaits_content && label.is_none();
-        self.awaits_content = label.is_some() && content.trim().is_empty();
-        match self.rows.last_mut() {
-            Some(last) if is_continuation => *last = Row { line, text: row, ..last.clone() },
-            _ => {
-                let (source, content_start) = (text.to_owned(), text.len() - content.len());
-                self.rows.push(Row { line, text: row, label, source, content_start });
-            }
-        }
-        Ok(())
-    }
-
-    fn has_labels(&self) -> bool {
-        self.rows.iter().any(|row| row.label.is_some())
-    }
-
-    /// Without labels a row belongs to a server by its position, so a blank line may be one.
-    fn settle_blank_lines(&mut self) {
-        if self.has_labels() {
-            return;
-        }
-        for (line, has_cells) in std::mem::take(&mut self.blank_lines) {
-            let rows = &mut self.rows;
-            let position = rows.partition_point(|row| row.line < line);
-            if has_cells {
-                let (text, source) = (EMPTY_ROW.to_owned(), String::new());
-                rows.insert(position, Row { line, text, label: None, source, content_start: 0 });
-            } else if 0 < position && position < rows.len() {
-                let question = "Is this blank line only a gap? For a server, write a dash";
-                self.doubt(line, question.to_owned());
-            }
-        }
-    }
-
-    /// A rule may be a server too, unless it underlines the header or the rows have labels.
-    fn doubt_decorations(&mut self) {
-        for (line, text) in std::mem::take(&mut self.decorations) {
-            let is_below_header = self.header_lines.iter().any(|(header, _)| header + 1 == line);
-            let is_listed = match text.strip_prefix("```") {
-                Some(language) => language.chars().all(char::is_alphabetic),
-                None => line::is_rule(&text) && (is_below_header || self.has_labels()),
-            };
-            if !is_listed {
-                let question = "Can this line be skipped? For a server, write a single dash";
-                self.doubt(line, question.to_owned());
-            }
-        }
-    }
-
-    /// A row of indexes without a title looks just like a log.
-    fn doubt_first_row(&mut self) {
-        let [first, others @ ..] = &self.rows[..] else { return };
-        if self.is_one_line || self.header.is_some() || self.has_labels() {
-            return;
-        }
-        let length = |row: &Row| row.text.split(' ').count();
-        let spans_others = others.iter().all(|row| length(row) <= length(first));
-        let words: Vec<&str> = first.text.split(' ').collect();
-        if spans_others && words.len() > 1 && line::first_index(&words) == Some(1) {
-            let advice = "If these are the indexes, put “index:” before them";
-            self.doubt(first.line, format!("Is “{}” the log of s1? {advice}", first.text));
-        }
-    }
-
-    /// Orders the rows, checks their notation, and chooses the doubt to report.
-    fn finish(mut self) -> Result<Reading, Remark> {
-        let notation = self.notation;
-        let header_lines = std::mem::take(&mut self.header_lines);
-        let header = header_lines.first().map_or("", |(_, text)| text);
-        let layout = Layout::new(notation, header, &self.rows);
-        let missed_header = layout.missed_header(&self.rows);
-        if let Err(error) = self.order_rows() {
-            // A header that was taken for a row has a label where the rows below it may have none.
-            return Err(missed_header.map_or(error, |doubt| doubt.remark));
-        }
-
-        let Self { rows, mut doubts, .. } = self;
-        doubts.extend(missed_header);
-        if let [(first, _), others @ ..] = &header_lines[..] {
-            doubts.extend(layout.header_doubt(*first));
-            doubts.extend(others.iter().map(|(line, _)| notation.wrong_header(*line)));
-        }
-        for (number, row) in (1..).zip(&rows) {
-            doubts.extend(notation.label_doubt(row, number, &rows));
-            doubts.extend(notation.value_doubt(row));
-            doubts.extend(layout.row_doubt(row));
-        }
-        doubts.extend(listed::index_term_doubt(&rows));
-        let doubt = doubts.into_iter().min_by(|one, other| one.kind.cmp(&other.kind));
-        Ok(Reading { rows, doubt })
-    }
-
-    /// Puts each row at the server that its label names.
-    fn order_rows(&mut self) -> Result<(), Remark> {
-        if !self.has_labels() {
-            return Ok(());
-        }
-        let rows = self.rows.clone();
-        let mut labels: Vec<&Label> = Vec::new();
-        for row in &rows {
-            let message = match &row.label {
-                None => "This line names no server, but others do. Label all or none".to_owned(),
-                Some(label) if labels.iter().any(|earlier| earlier.is_same(label)) => {
-                    format!("“{}” has a line already", label.text)
-                }
-                Some(label) => {
-                    labels.push(label);
-                    continue;
-                }
-            };
-            return Err(Remark { line: row.line, message });
-        }
-        let row_of = |number| labels.iter().position(|label| label.number == Some(number));
-        if let Some(order) = (1..=rows.len()).map(row_of).collect::<Option<Vec<usize>>>() {
-            self.rows = order.into_iter().map(|index| rows[index].clone()).collect();
-            return Ok(());
-        }
-        // Names keep their order. That is a surprise only if one has another number.
-        for ((number, label), row) in (1..).zip(labels).zip(&rows) {
-            if label.number.is_some_and(|own| own != number) {
-                let rule = "Servers are numbered from 1, without gaps";
-                self.doubt(row.line, format!("Is “{}” server {number}? {rule}", label.text));
-            }
-        }
-        Ok(())
-    }
+fn is_number(word: &str) -> bool {
+    word.parse::<u64>().is_ok()
 }

@@ -7,7 +7,7 @@
 mod stage;
 
 use run_format::given::stored_rows;
-use run_format::{BUG_KEY, SavedRun};
+use run_format::{BUG_KEY, DisplayNames, SavedRun};
 use sim::Sentence;
 
 pub use self::stage::Stage;
@@ -48,10 +48,15 @@ impl Verdict {
                 format!("The search knows only the real rules, and this run has the bug “{bug}”.");
             return Ok(Some(Self::Unknown(reason)));
         }
-        Ok(Some(match config {
-            Ok(config) => (given.reach)(&config).expect("the tools have loaded"),
-            Err(error) => Self::Impossible(format!("{}.", error.reason)),
-        }))
+        let config = match config {
+            Ok(config) => config,
+            Err(error) => return Ok(Some(Self::Impossible(format!("{}.", error.reason)))),
+        };
+        let mut verdict = (given.reach)(&config).expect("the tools have loaded");
+        if let Self::Possible { scenario, .. } = &mut verdict {
+            scenario.names = names_in_history(run, &config, scenario);
+        }
+        Ok(Some(verdict))
     }
 
     /// The verdict in a sentence: “These logs can occur.”
@@ -76,6 +81,19 @@ impl Verdict {
     pub fn beyond_limit(states: usize) -> Self {
         Self::Unknown(format!("The search has reached its limit of {states} states."))
     }
+}
+
+/// The names of a run's servers for those of its history, whose ids may have another letter.
+fn names_in_history(run: &SavedRun, given: &Config, history: &SavedRun) -> DisplayNames {
+    let played = Config::read(given.system, history).expect("the history has been replayed");
+    let mut names = DisplayNames::default();
+    for (server, in_history) in given.roster.voters().zip(played.roster.voters()) {
+        if let Some(name) = run.names.get(&given.roster.name(server)) {
+            let id = played.roster.name(in_history);
+            names.set(&id, name).expect("the run has accepted the same names");
+        }
+    }
+    names
 }
 
 /// A count as prose has it: `three`, `12`.

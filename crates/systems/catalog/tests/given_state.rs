@@ -104,7 +104,7 @@ fn refusals_name_the_rule_and_the_place() {
         ("raft", "logs = '1 1 3 3 2 2'", "s1 has term 2 at index 5, after term 3 (terms never fall)"),
         ("raft", "logs = '1 1 2 2 3, 1 1 3 3 3 5'", "s1 and s2 both have term 3 at index 5, but differ at index 3 (Log Matching)"),
         ("raft", "logs = '1 2, 1 1 2'", "s1 and s2 begin term 2 at index 2 and at index 3"),
-        ("raft", "logs = '1, 0'", "s2 has “0” at index 1"),
+        ("raft", "logs = ['1', '0']", "s2 has “0” at index 1"),
         ("raft", "logs = '1112'", "put spaces"),
         ("raft", "logs = '1 3', term = 2", "enter at least 3"),
         ("raft", "logs = '1, 1', servers = 5", "“logs” lists 2"),

@@ -3,7 +3,7 @@
 mod draft;
 
 use catalog::playground::given;
-use run_format::SavedRun;
+use run_format::{DisplayNames, SavedRun};
 use system_api::{Candidacy, Config, ForcedValue, GivenState, Prediction, Verdict};
 use yew::{
     AttrValue, Callback, Html, InputEvent, Properties, SubmitEvent, classes, function_component,
@@ -23,30 +23,42 @@ use crate::ui::slot::Slot;
 const DRAFT_KEY: &str = "synod.given";
 const HIDES_ANSWER_KEY: &str = "synod.hides-prediction";
 
+/// `text` is that of a file which has not opened.
 pub(super) fn content(
     run: &Run,
+    text: Option<String>,
     notice: Option<AttrValue>,
     intent: Callback<Intent>,
 ) -> Option<Content> {
     let noun = run.system.system.given_state()?.noun;
-    let body = html! { <Form run={run.saved.clone()} {notice} {intent} /> };
+    let names = run.simulation.names().clone();
+    let body = html! { <Form run={run.saved.clone()} {names} {text} {notice} {intent} /> };
     Some(Content { title: format!("Start from these {noun}"), class: "given", body })
 }
 
 #[derive(Properties, PartialEq)]
 struct FormProps {
     run: ByAddress<SavedRun>,
+    names: DisplayNames,
+    text: Option<String>,
     notice: Option<AttrValue>,
     intent: Callback<Intent>,
 }
 
 #[function_component]
-fn Form(FormProps { run, notice, intent }: &FormProps) -> Html {
+fn Form(FormProps { run, names, text, notice, intent }: &FormProps) -> Html {
+    let run = use_memo((run.clone(), names.clone()), |(run, names)| SavedRun {
+        names: names.clone(),
+        ..SavedRun::clone(run)
+    });
+    let run = &run;
     let hooks = given::hooks(run).expect("only such a system has this dialog");
     let current = hooks.notation.write(&given::rows(run));
     // A draft belongs to the state that it began from, so a run with other logs shows its own.
     let draft_key = format!("{DRAFT_KEY}.{}", hex_hash((hooks.key(), &current)));
-    let typed = use_state(|| StorageArea::Session.read(&draft_key).unwrap_or(current));
+    let typed = use_state(|| {
+        text.clone().or_else(|| StorageArea::Session.read(&draft_key)).unwrap_or(current)
+    });
     let example = use_state(|| None::<String>);
     let text = example.as_ref().unwrap_or(&typed);
     let draft = use_memo(text.clone(), |text| Draft::read(run, text));
@@ -73,11 +85,16 @@ fn Form(FormProps { run, notice, intent }: &FormProps) -> Html {
     };
     let start = intent.reform(|rows| Intent::Tool(ToolIntent::StartFrom(rows)));
     let start_empty = start.reform(|_| Vec::new());
-    let rows = draft.preview().map(|preview| preview.rows.clone()).unwrap_or_default();
-    let onsubmit = start.reform(move |event: SubmitEvent| {
-        event.prevent_default();
-        rows.clone()
-    });
+    let onsubmit = {
+        // The text may be newer than this render.
+        let (run, start) = (run.clone(), start.clone());
+        move |event: SubmitEvent| {
+            event.prevent_default();
+            if let Some(preview) = Draft::read(&run, &events::value_of("given-text")).preview() {
+                start.emit(preview.rows.clone());
+            }
+        }
+    };
     let answered = draft.preview().filter(|_| !*is_hidden);
     let verdict = answered.map(|preview| &preview.verdict);
     let is_impossible = matches!(verdict, Some(Verdict::Impossible(_)));

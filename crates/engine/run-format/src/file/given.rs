@@ -1,69 +1,79 @@
 //! The setting with a given state in a file: see [`crate::given`].
 
-use toml::de::{DeTable, DeValue};
+use toml::de::DeValue;
 
-use super::{FILE_MAX, Fields, FileError, repair, setting_text};
-use crate::check::collapse_spaces;
-use crate::given::{Notation, Remark, stored_rows, stored_value};
-use crate::syntax::{SIZE_KEY, Syntax};
+use super::{Fields, FileError, read_display_names, setting_text};
+use crate::DisplayNames;
+use crate::check::TEXT_MAX;
+use crate::given::{Notation, or_empty_row, stored_rows, stored_value};
+use crate::syntax::SIZE_KEY;
 
-/// The stored value of the setting, and a warning if the file can mean something else.
+/// A given state that has no reading. The page opens its dialog with it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DoubtfulState {
+    /// The system of its run.
+    pub system: String,
+    /// The names of that run.
+    pub names: DisplayNames,
+    /// The state as the file has it.
+    pub text: String,
+}
+
+/// The stored value of the setting `key` in the table `config` of a run.
 pub(super) fn read(
+    run: &Fields<'_>,
     config: &Fields<'_>,
     key: &str,
     notation: Notation,
-) -> Result<(String, Option<FileError>), FileError> {
+    system: &str,
+) -> Result<String, FileError> {
     let value = config.value(key).expect("the key is from this table");
     let wrong_type = || config.wrong_type(key, "a text, or a list with a text for each server");
-    let text = setting_text(value);
-    let between_commas = text.as_deref().map(|text| stored_rows(text.trim()));
-    if between_commas.as_ref().is_some_and(Vec::is_empty) {
-        return Ok(("off".to_owned(), None));
+    let texts: Vec<String> = match value.as_array() {
+        Some(items) => items.iter().map(|item| row(item.get_ref())).collect(),
+        None => setting_text(value).map(|text| vec![text]),
     }
-    let (reading, unit) = if let Some(items) = value.as_array() {
-        let items: Option<Vec<String>> = items.iter().map(|item| row(item.get_ref())).collect();
-        (notation.read_list(&items.ok_or_else(wrong_type)?), "item")
+    .ok_or_else(wrong_type)?;
+    let text = texts.join("\n");
+    let mut items = stored_rows(text.trim());
+    if items.is_empty() && texts.len() < 2 {
+        return Ok("off".to_owned());
+    }
+    // The size settles what the commas of a text mean.
+    let has_size = config.value(SIZE_KEY).and_then(setting_text) == Some(items.len().to_string())
+        && items.iter().all(|item| notation.is_stored(item) && !item.contains('\n'));
+    if value.is_array() {
+        items = texts.iter().map(|item| item.trim()).collect();
+    } else if !has_size {
+        items.pop_if(|last| last.is_empty());
+    }
+    // Synod writes whatever a run holds, even a value that nobody would mean, such as `?`.
+    let is_stored = items.iter().all(|item| notation.is_stored(item) && !item.contains('\n'));
+    if is_stored && run.is_written_by_synod() {
+        let rows: Vec<&str> = items.iter().map(|item| or_empty_row(item)).collect();
+        return Ok(stored_value(&rows));
+    }
+
+    let names = read_display_names(run)?;
+    let (rows, unit) = if value.is_array() || has_size {
+        (notation.read_list(&items, &names), "item")
     } else {
-        (notation.read(text.as_deref().ok_or_else(wrong_type)?), "line")
+        (notation.read(&text, &names), "line")
     };
-    let located = |Remark { line, message }| {
-        config.error(key, format!("`{key}`, {unit} {}: {message}", line + 1))
-    };
-    let warning = |Remark { line, message }, value: &str| {
-        let state = if value.is_empty() { "empty disks" } else { &format!("“{value}”") };
-        located(Remark { line, message: format!("{message}. The run starts from {state}") })
-    };
-
-    // A text in the stored form may be wrapped anywhere, and the size tells whether it is one.
-    let stored = between_commas.filter(|rows| rows.iter().all(|row| notation.is_stored(row)));
-    let count = reading.as_ref().map_or(0, |reading| reading.rows.len());
-    if let Some(rows) = stored.filter(|rows| rows.len() != count) {
-        let servers = config.value(SIZE_KEY).and_then(setting_text);
-        if reading.is_err() || servers == Some(rows.len().to_string()) {
-            let value = stored_value(&rows);
-            let is_wrapped = text.as_deref().is_some_and(|text| text.trim().contains('\n'));
-            let remark =
-                if is_wrapped { Some(wrapped_list()) } else { doubt_about_stored(notation, &rows) };
-            let warning = remark.map(|remark| warning(remark, &collapse_spaces(&value)));
-            return Ok((value, warning));
-        }
+    let rows = rows.map_err(|doubt| FileError::Doubt {
+        line: config.line(key),
+        message: format!("`{key}`, {unit} {}: {}", doubt.line + 1, doubt.message),
+        state: Box::new(DoubtfulState { system: system.to_owned(), names, text: text.clone() }),
+    })?;
+    let value = stored_value(&rows.iter().map(|row| row.text.as_str()).collect::<Vec<_>>());
+    let length = value.chars().count();
+    if TEXT_MAX < length {
+        let message = format!(
+            "`{key}` takes {length} characters for all servers together; shorten it to {TEXT_MAX}"
+        );
+        return Err(config.error(key, message));
     }
-    let reading = reading.map_err(located)?;
-    let value = stored_value(&reading.texts());
-    let warning = reading.doubt.map(|doubt| warning(doubt.remark, &value));
-    Ok((value, warning))
-}
-
-/// What is doubtful about a text whose servers are separated by its commas alone.
-fn doubt_about_stored(notation: Notation, rows: &[&str]) -> Option<Remark> {
-    let message = notation.read(&notation.write(rows)).ok()?.doubt?.remark.message;
-    Some(Remark { line: 0, message })
-}
-
-fn wrapped_list() -> Remark {
-    let message =
-        "Is this one list on several lines? Separate the servers by lines or by commas alone";
-    Remark { line: 0, message: message.to_owned() }
+    Ok(value)
 }
 
 /// An item of the list: a text, or a list of terms.
@@ -72,30 +82,4 @@ fn row(item: &DeValue<'_>) -> Option<String> {
     let cells: Option<Vec<String>> =
         cells.iter().map(|cell| setting_text(cell.get_ref())).collect();
     Some(cells?.join(" "))
-}
-
-/// A message for each given state that has a doubt, in a scenario, a comparison or a deck.
-pub fn warnings(text: &str) -> Vec<String> {
-    let mut found = Vec::new();
-    if text.len() <= FILE_MAX {
-        let text = &*repair(text);
-        if let Ok(document) = DeTable::parse(text) {
-            add_warnings(&Fields::new(text, 0, document.get_ref()), &mut found);
-        }
-    }
-    found
-}
-
-fn add_warnings(table: &Fields<'_>, found: &mut Vec<String>) {
-    for (key, value) in table.in_order() {
-        if let Syntax::Rows(notation) = Syntax::of(key)
-            && let Ok((_, Some(warning))) = read(table, key, notation)
-        {
-            found.push(warning.to_string());
-        } else if value.is_table() {
-            table.table(key).iter().flatten().for_each(|inner| add_warnings(inner, found));
-        } else if key == "slide" {
-            table.tables(key).iter().flatten().for_each(|slide| add_warnings(slide, found));
-        }
-    }
 }

@@ -44,6 +44,16 @@ pub enum FileError {
         /// What is wrong, and how to correct it.
         message: String,
     },
+    /// A given state can mean two things, or nothing.
+    #[error("Line {line}: {message}")]
+    Doubt {
+        /// The line of its setting.
+        line: usize,
+        /// A question, or what to change.
+        message: String,
+        /// The state.
+        state: Box<super::DoubtfulState>,
+    },
 }
 
 /// Reads a run.
@@ -145,12 +155,30 @@ fn read_run(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, FileE
     run.presentation = read_presentation(root)?;
     run.names = read_display_names(root)?;
     read_setup_and_script(root, &[], &mut run)?;
+    if !root.is_written_by_synod() {
+        add_maelstrom_rules(&mut run);
+    }
     let interventions = root.tables("intervention")?;
     run.interventions = interventions.iter().map(read_intervention).collect::<Result<_, _>>()?;
     run.suspension = root.table("suspension")?.as_ref().map(read_suspension).transpose()?;
     run.digests = root.tables("landmark")?.iter().map(read_digest).collect::<Result<_, _>>()?;
     run.position = root.table("moment")?.as_ref().map(read_position).transpose()?;
     Ok(run)
+}
+
+/// A program for Maelstrom gets its rules, as it does from `--node` and in the editor. A run that
+/// Synod has stored without the setting was played without them.
+fn add_maelstrom_rules(run: &mut SavedRun) {
+    const KEY: &str = "maelstrom-rules";
+    let files = run.program.iter().flat_map(|program| &program.files);
+    let lines = files.flat_map(|file| file.text.lines());
+    let mut code = lines.filter_map(|line| line.split("//").next());
+    if code.any(|line| {
+        line.contains(".stdin") || line.contains("/stdin") || line.contains("createInterface")
+    }) && !run.config.iter().any(|setting| setting.key.eq_ignore_ascii_case(KEY))
+    {
+        run.config.push(Setting { key: KEY.to_owned(), value: "on".to_owned() });
+    }
 }
 
 /// Reads `seed`, `clock`, `until`, `fsync`, `network`, `config` and `action` into a run. The
@@ -171,7 +199,7 @@ pub fn read_setup_and_script(
         run.network.loss_permille =
             network.narrow_integer("loss")?.unwrap_or(run.network.loss_permille);
     }
-    run.config = read_config(root)?;
+    run.config = read_config(root, &run.system)?;
     if let Some(program) = root.table("program")? {
         run.program = Some(read_program(&program)?);
     }
@@ -221,7 +249,7 @@ fn read_expect(root: &Fields<'_>) -> Result<Option<Expect>, FileError> {
     expect.map(Some).ok_or_else(|| root.wrong_type("expect", expected))
 }
 
-fn read_config(root: &Fields<'_>) -> Result<Vec<Setting>, FileError> {
+fn read_config(root: &Fields<'_>, system: &str) -> Result<Vec<Setting>, FileError> {
     let Some(config) = root.table("config")? else {
         return Ok(Vec::new());
     };
@@ -229,7 +257,7 @@ fn read_config(root: &Fields<'_>) -> Result<Vec<Setting>, FileError> {
         let expected =
             "a number, a quoted string, a list of quoted strings without commas, true or false";
         let value = match Syntax::of(key) {
-            Syntax::Rows(notation) => super::given::read(&config, key, notation)?.0,
+            Syntax::Rows(notation) => super::given::read(root, &config, key, notation, system)?,
             Syntax::Keywords | Syntax::Text => {
                 setting_text(value).ok_or_else(|| config.wrong_type(key, expected))?
             }
@@ -436,6 +464,11 @@ fn read_position(position: &Fields<'_>) -> Result<SavedPosition, FileError> {
 }
 
 impl Fields<'_> {
+    /// Whether this run is in the form that Synod writes, and so means what it did when it was saved.
+    pub(super) fn is_written_by_synod(&self) -> bool {
+        self.has("lab")
+    }
+
     /// The line of a field of the run, or of the nearest enclosing table that the file has.
     pub fn line_of(&self, field: RunField) -> usize {
         match field {

@@ -1,6 +1,7 @@
 //! Random states are written in each notation, and read back. So are damaged tables of them.
 
-use run_format::given::{EMPTY_ROW, Notation, stored_value};
+use run_format::DisplayNames;
+use run_format::given::Notation;
 use verify::Rng;
 
 const NOTATIONS: [(Notation, &str); 2] =
@@ -86,14 +87,11 @@ fn every_notation_is_read_back() {
         if text.trim().is_empty() {
             continue;
         }
-        let reading = notation.read(&text).expect(&text);
-        assert_eq!(reading.texts(), stored, "seed {seed}: {text}");
         let may_be_indexes = label.is_empty() && stored[0].starts_with("1 2");
-        assert!(reading.doubt.is_none() || may_be_indexes, "seed {seed}: {text}");
-
-        let file = format!("system = 'any'\nconfig = {{ {key} = {text:?} }}");
-        let run = run_format::file::read(&file).expect(&file);
-        assert_eq!(run.config[0].value, stored_value(&reading.texts()), "{file}");
+        match reading(notation, key, &text) {
+            Some(rows) => assert_eq!(rows, stored, "seed {seed}: {text}"),
+            None => assert!(may_be_indexes, "seed {seed}: {text}"),
+        }
     }
 }
 
@@ -171,32 +169,29 @@ impl Table {
     }
 }
 
-/// The rows that the dialog and a file would pass on to their system without a word.
-fn silent_reading(notation: Notation, key: &str, text: &str) -> Option<Vec<String>> {
-    let reading = notation.read(text).ok()?;
+/// The rows of a text, which a file and the dialog read alike. `None` if they ask or refuse.
+fn reading(notation: Notation, key: &str, text: &str) -> Option<Vec<String>> {
+    let rows = notation.read(text, &DisplayNames::default()).ok();
+    let rows: Option<Vec<String>> = rows.map(|rows| rows.into_iter().map(|row| row.text).collect());
     let file = format!("system = 'any'\nconfig = {{ {key} = {text:?} }}");
-    assert_eq!(run_format::file::warnings(&file).is_empty(), reading.doubt.is_none(), "{file}");
-    let rows = reading.rows.into_iter().map(|row| row.text);
-    reading.doubt.is_none().then(|| rows.collect())
+    let in_file = run_format::file::read(&file).ok().map(|run| run.config[0].value.clone());
+    assert_eq!(in_file, rows.as_ref().map(|rows| rows.join(", ")), "{file}");
+    rows
 }
 
 #[test]
 fn damaged_table_is_read_rightly_or_not_silently() {
-    // Every system refuses a row that begins with anything else.
-    let may_open = |row: &String| row == EMPTY_ROW || row.starts_with(char::is_numeric);
     for seed in 0..test_tier::pick(3_000, 100_000) {
         let rng = &mut Rng::new(seed);
         let (notation, key) = rng.choose(NOTATIONS);
         let mut table = Table::random(notation, rng);
         let text = table.text();
-        assert_eq!(silent_reading(notation, key, &text), table.meaning, "seed {seed}:\n{text}");
+        assert_eq!(reading(notation, key, &text), table.meaning, "seed {seed}:\n{text}");
 
         let damage = rng.choose([Table::add_column, Table::add_range, Table::add_hole]);
         damage(&mut table, rng);
         let text = table.text();
-        if let Some(rows) = silent_reading(notation, key, &text)
-            && rows.iter().all(may_open)
-        {
+        if let Some(rows) = reading(notation, key, &text) {
             assert_eq!(Some(rows), table.meaning, "seed {seed}:\n{text}");
         }
     }

@@ -150,7 +150,7 @@ fn follower_has_only_the_needs_of_its_own_leader() {
         (100, "isolate s2"),
         (100, "timeout s1 election"),
     ];
-    let run = saved("raft", "logs = '1, 1, 1', clients = 0", &commands);
+    let run = saved("raft", "logs = ['1', '1', '1'], clients = 0", &commands);
     assert_in_order(&needs(&run, 200, "s2"), &["copies of entry 2"]);
     let text = needs(&run, 200, "s3");
     assert_in_order(&text, &["copies of entry 3, at s1", "only with one of term 3"]);

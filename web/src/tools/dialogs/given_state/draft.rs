@@ -2,7 +2,7 @@
 
 use catalog::playground::given;
 use run_format::check::TEXT_MAX;
-use run_format::given::{Remark, stored_value};
+use run_format::given::{Doubt, stored_value};
 use run_format::{BUG_KEY, SavedRun, Setting};
 use scene::Window;
 use system_api::{Config, GivenState, SettingError, Verdict};
@@ -32,31 +32,28 @@ pub(super) struct Preview {
 }
 
 impl Draft {
-    /// The state gets the rules of the run that is open.
+    /// The state gets the rules and the names of the run that is open.
     pub(super) fn read(open: &SavedRun, text: &str) -> Self {
-        let notation = hooks(open).notation;
-        let reading = match notation.read(text) {
-            Ok(reading) => reading,
-            Err(error) => return Self::refused(&error, None),
+        let rows = match hooks(open).notation.read(text, &open.names) {
+            Ok(rows) if rows.is_empty() => return Self::Empty,
+            Ok(rows) => rows,
+            Err(Doubt { line, message, confirmed }) => {
+                return Self::refused(line, &message, confirmed);
+            }
         };
-        if let Some(doubt) = &reading.doubt {
-            return Self::refused(&doubt.remark, notation.confirm(text, &reading));
-        }
-        if reading.rows.is_empty() {
-            return Self::Empty;
-        }
-        match Preview::of(open, &reading.texts()) {
+        let texts: Vec<&str> = rows.iter().map(|row| row.text.as_str()).collect();
+        match Preview::of(open, &texts) {
             Ok(preview) => Self::Valid(Box::new(preview)),
             Err(SettingError { row: Some(row), reason, .. }) => {
-                Self::refused(&Remark { line: reading.rows[row].line, message: reason }, None)
+                Self::refused(rows[row].line, &reason, None)
             }
             Err(error) => Self::Refused { line: None, reason: error.reason, confirmed: None },
         }
     }
 
-    fn refused(Remark { line, message }: &Remark, confirmed: Option<String>) -> Self {
+    fn refused(line: usize, message: &str, confirmed: Option<String>) -> Self {
         Self::Refused {
-            line: Some(*line),
+            line: Some(line),
             reason: format!("Line {}: {message}", line + 1),
             confirmed,
         }
@@ -84,6 +81,8 @@ impl Preview {
             run.config.push(Setting { key: key.to_owned(), value: value.to_owned() });
         }
         given::copy_rules(open, &mut run);
+        run.names.clone_from(&open.names);
+        catalog::drop_unused_names(&mut run);
         let config = Config::read(system, &run)?;
         let mut simulation = catalog::open(&run).map_err(SettingError::general)?;
         catalog::decks::seek_time(&mut simulation, 0);
@@ -128,6 +127,19 @@ mod tests {
     }
 
     #[test]
+    fn names_of_the_run_place_the_logs_and_stay() {
+        let mut open = SavedRun::new("raft");
+        open.names.set("s1", "Oslo").unwrap();
+        open.names.set("s2", "Rome").unwrap();
+        let draft = Draft::read(&open, "Rome: 1 1 2\nOslo: 1\nBern: 1 1");
+        let preview = draft.preview().unwrap();
+        assert_eq!(preview.rows, ["1", "1 1 2", "1 1"]);
+        assert!(super::super::summary(&preview.config).unwrap().contains("Rome"));
+        let Verdict::Possible { scenario, .. } = &preview.verdict else { panic!("impossible") };
+        assert_eq!(scenario.names, open.names);
+    }
+
+    #[test]
     fn labels_decide_who_can_win() {
         let draft = read("raft", "S3: 1 1 3\nS1: 1\nS2: 1 1 2");
         let summary = super::super::summary(&draft.preview().unwrap().config);
@@ -140,8 +152,7 @@ mod tests {
             Draft::Refused { confirmed, .. } => confirmed,
             Draft::Empty | Draft::Valid(_) => panic!("{text}"),
         };
-        assert_eq!(confirmed("raft", "1 1, 1,").as_deref(), Some("s1: 1 1\ns2: 1"));
-        assert_eq!(confirmed("raft", "Name\t1\t2\nS1\t1").as_deref(), Some("Index\t1\t2\nS1\t1"));
+        assert_eq!(confirmed("raft", "1, 1").as_deref(), Some("s1: 1\ns2: 1"));
         assert_eq!(confirmed("paxos", "1.1 x\n2.2 -"), None);
     }
 
@@ -151,8 +162,8 @@ mod tests {
             ("\n1\n1112", Some(2), "put spaces"),
             ("s2: 1 2 3\ns1: 1 3 3", Some(0), "Log Matching"),
             ("1\nx", Some(1), "“x”"),
-            ("S1: 1\nS2–S3: 1", Some(1), "“–S3:”"),
-            ("log: [1, 2]\nlog: [1]", Some(0), "A header"),
+            ("S1: 1\nS1–S3: 1", Some(1), "has a line already"),
+            ("log: [1, 2]\nlog: [1]", Some(1), "has a line already"),
             (&"1\n".repeat(10), Some(9), "at most 9"),
             (&"1 ".repeat(200), None, "shorten it to 200"),
         ] {

@@ -3,8 +3,10 @@
 use catalog::playground::given;
 
 use super::User;
-use crate::ui::intent::PlaygroundIntent;
+use crate::ui::effect::{Effect, Effects};
+use crate::ui::intent::{Intent, ToolIntent};
 use crate::workspace::Workspace;
+use crate::workspace::playground::PlaygroundIntent;
 
 impl User {
     fn start_from(&mut self, rows: &[&str]) {
@@ -56,4 +58,16 @@ fn added_acceptor_starts_empty() {
     user.start_from(&["1.1 x", "-"]);
     user.row(PlaygroundIntent::Setting("servers", "3".to_owned()));
     user.assert_waits_in(&["1.1 x", "-", "-"]);
+}
+
+#[test]
+fn file_with_a_doubtful_state_opens_its_question() {
+    let (mut page, fx) = (crate::test_support::workspace(""), &mut Effects::default());
+    page.open_text("system = 'paxos'\nconfig = { accepted = '2.2 -' }\n", fx);
+    let question = ToolIntent::AskAboutState("2.2 -".to_owned());
+    let question = Intent::Tool(question);
+    assert!(
+        fx.queue.iter().any(|it| matches!(it, Effect::SendLater(_, sent) if *sent == question))
+    );
+    assert_eq!(page.pane().run.system.name, "paxos");
 }

@@ -43,8 +43,8 @@ pub(super) fn play(
     let mut stage = Stage::new(given.system, "How these acceptances came about", &settings, hide);
     stage.command("view sequence");
     stage.stop("No acceptor has promised or accepted anything yet.");
-    for round in rounds {
-        let caption = play_ballot(&mut stage, round, problem);
+    for (index, round) in rounds.iter().enumerate() {
+        let caption = play_ballot(&mut stage, round, &rounds[index..], problem);
         stage.stop(&caption);
     }
     let is_reached = |world: &World<Cluster>| {
@@ -54,7 +54,7 @@ pub(super) fn play(
 }
 
 /// Returns the caption.
-fn play_ballot(stage: &mut Stage, round: &Round, problem: Problem<'_>) -> String {
+fn play_ballot(stage: &mut Stage, round: &Round, later: &[Round], problem: Problem<'_>) -> String {
     let Proposal { ballot, value } = round.proposal;
     let all: Vec<NodeId> = acceptors(stage.world()).collect();
     let accepting: Vec<NodeId> = round.acceptors.iter().map(|index| all[*index]).collect();
@@ -75,14 +75,18 @@ fn play_ballot(stage: &mut Stage, round: &Round, problem: Problem<'_>) -> String
         }
         stage.command(&format!("c1 propose {value} to {name}"));
     }
+    // With disjoint quorums, even a chosen value can be overruled, but only while nobody learns it.
+    let needed = core_config(stage.world().config()).acceptances_needed();
+    let is_overruled = later.iter().any(|other| other.proposal.value != value);
+    let stays_unknown = is_overruled && needed <= accepting.len() as u64;
     let is_lost =
         |_: &World<Cluster>, to: NodeId, message: &system_api::Message| match message.get() {
             Message::Prepare(_) => !quorum.contains(&to),
             Message::Accept(_) => !accepting.contains(&to),
+            Message::Accepted(_) => stays_unknown,
             Message::Propose(_)
             | Message::Ask
             | Message::Promise { .. }
-            | Message::Accepted(_)
             | Message::Refused { .. }
             | Message::Chosen(_) => false,
         };
