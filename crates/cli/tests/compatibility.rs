@@ -152,6 +152,9 @@ fn text<'a>(fixture: &'a Value, field: &str) -> &'a str {
 fn expected(fixture: &Value) -> Value {
     let digests = fixture["digests"].as_array().unwrap().iter();
     let digests: Vec<_> = digests.map(|digest| digest.as_str().map(current_digest)).collect();
+    if corrections::WITHOUT_VERDICT.iter().any(|digest| fixture["digests"][0] == *digest) {
+        return json!([2, digests]);
+    }
     json!([fixture["status"], digests])
 }
 

@@ -94,7 +94,19 @@ pub(super) const CORRECTIONS: &[Correction] = &[
             ("d20dc0b6af03474d", "96f0f64d8f166027"), // restart-after-failover
         ],
     },
+    Correction {
+        reason: "ZooKeeper stores the data that its real client would, and refuses a set without data",
+        digests: &[
+            ("11343b2c288727f4", "571b2c444ecdd1f3"), // zookeeper-quoted-spaces
+            ("9d9286d071e8481f", "2a7a451717a79a04"), // zookeeper-set-version
+            ("df5e7c32f06fd919", "c0e4daf9eb86d18a"), // zookeeper-set-nothing
+        ],
+    },
 ];
+
+/// The released digests of the runs in which a correction refuses an action, so that they have no
+/// verdict: `replace-member` and `zookeeper-set-nothing`.
+pub(super) const WITHOUT_VERDICT: &[&str] = &["fe1dc19819b421ea", "df5e7c32f06fd919"];
 
 pub(super) const REWRITTEN: &[Rewritten] = &[
     Rewritten {

@@ -28,6 +28,8 @@ pub enum ParseError {
     Option(String),
     /// The command lacks this argument.
     Missing(&'static str),
+    /// `set` has no data, which `zkCli` requires (`SetCommand`).
+    NoData,
     /// The argument is not a number.
     Number(String),
     /// The argument does not name a server.
@@ -43,7 +45,6 @@ pub enum ParseError {
 const CONTAINER: &str = "a container cannot be ephemeral or sequential, or have a TTL";
 const EPHEMERAL: &str = "an ephemeral znode cannot have a TTL";
 const ACLS: &str = "ACLs are not simulated";
-const NO_DATA: &str = "set needs data; set /a \"\" empties the znode";
 const OLD_VERSION: &str = "a version needs -v, as in delete -v 3 /a";
 const OLD_WATCH: &str = "unexpected argument after the path; to set a watch, use -w";
 const RECONFIG: &str = "reconfiguration is not simulated";
@@ -142,37 +143,30 @@ pub fn show(command: &ClientCommand, name: &dyn Fn(NodeId) -> String) -> String 
     }
 }
 
-/// Applies stricter rules to interactive input. Saved runs may contain `set /a`, which empties a
-/// znode, but `zkCli` requires data there (`SetCommand`).
-pub fn check_interactive(text: &str) -> Result<(), ParseError> {
-    let mut tokens = Tokens { rest: text };
-    if tokens.next() != Some("set") {
-        return Ok(());
+/// Splits the arguments of `set` after its path, if they are one value and a version, as older
+/// clients take them: `set /a value 7`.
+fn split_positional_version(arguments: &str) -> Option<(&str, i32)> {
+    let (value, version) = arguments.trim().rsplit_once(' ')?;
+    let value = value.trim_end();
+    if value.contains(' ') && unquoted(value) == value {
+        return None;
     }
-    Options::default().read(&["-v", "-s"], &mut tokens)?;
-    tokens.path()?;
-    let data = tokens.peek().filter(|(token, _)| *token != "-v" && *token != "-s");
-    data.map(|_| ()).ok_or(ParseError::Invalid(NO_DATA))
-}
-
-/// Splits the data of `set` into a value and a version, if it has the form that older clients read
-/// in that way: `set /a value 7`.
-pub fn split_positional_version(data: &str) -> Option<(&str, &str)> {
-    let (value, version) = data.rsplit_once(' ')?;
-    let is_one_argument = !value.contains(' ') || unquoted(value) != value;
-    (is_one_argument && version.parse::<i32>().is_ok()).then_some((value, version))
+    Some((value, version.parse().ok()?))
 }
 
 /// Formats an operation as in `zkCli`.
 pub fn show_op(op: &Op) -> String {
     let flag = |set: bool, flag: &str| if set { format!(" {flag}") } else { String::new() };
     let version = |version: &Option<i32>| version.map_or(String::new(), |v| format!(" -v {v}"));
+    let quoted = |data: &str| {
+        // The quotes within would leave the sign outside a pair of the same kind.
+        let quote = if has_sign(data) && data.contains('"') { '\'' } else { '"' };
+        format!(" {quote}{data}{quote}")
+    };
     let text = |data: &str| match data {
         "" => String::new(),
         plain if needs_no_quotes(plain) => format!(" {plain}"),
-        // The quotes within would leave the sign outside a pair of the same kind.
-        other if has_sign(other) && other.contains('"') => format!(" '{other}'"),
-        other => format!(" \"{other}\""),
+        other => quoted(other),
     };
     match op {
         Op::Create { path, data, mode, sequential } => {
@@ -187,7 +181,8 @@ pub fn show_op(op: &Op) -> String {
         }
         Op::Delete { path, version: expected } => format!("delete{} {path}", version(expected)),
         Op::Set { path, data, version: expected } => {
-            let data = if data.is_empty() { " \"\"".to_owned() } else { text(data) };
+            let may_be_misread = data.is_empty() || split_positional_version(data).is_some();
+            let data = if may_be_misread { quoted(data) } else { text(data) };
             format!("set{} {path}{data}", version(expected))
         }
         Op::Check { path, version: expected } => format!("check{} {path}", version(expected)),
@@ -224,7 +219,10 @@ fn needs_no_quotes(data: &str) -> bool {
     };
     let is_syntax =
         |token: &str| is_option(token) || token.starts_with(is_typographic) || may_be_option(token);
-    unquoted(data.trim()) == data && !data.split_whitespace().any(is_syntax) && !has_sign(data)
+    unquoted(data.trim()) == data
+        && !data.contains("  ")
+        && !data.split_whitespace().any(is_syntax)
+        && !has_sign(data)
 }
 
 /// Whether `data` has a sign that may be read as the end of the command.
@@ -395,7 +393,9 @@ impl<'a> Options<'a> {
 
     /// Reads what `zkCli` took after the path before it had options, as in `get /a true`.
     fn read_positional(&mut self, name: &str, tokens: &mut Tokens<'a>) -> Result<(), ParseError> {
-        let Some((argument, rest)) = tokens.peek() else { return Ok(()) };
+        let Some((argument, rest)) = tokens.peek() else {
+            return if name == "set" { Err(ParseError::NoData) } else { Ok(()) };
+        };
         let can_watch = matches!(name, "get" | "ls" | "stat" | "exists");
         if can_watch && matches!(argument, "true" | "watch") {
             self.watch = Some(());
@@ -406,6 +406,12 @@ impl<'a> Options<'a> {
         } else if name == "delete" && argument.parse::<i32>().is_ok() {
             // Older clients check this version, but 3.8.0 ignores it.
             return Err(ParseError::Invalid(OLD_VERSION));
+        } else if name == "set"
+            && self.version.is_none()
+            && let Some((value, version)) = split_positional_version(tokens.rest)
+        {
+            self.version = Some(version);
+            tokens.rest = value;
         }
         Ok(())
     }
@@ -435,6 +441,7 @@ impl fmt::Display for ParseError {
             }
             Self::Option(option) => write!(f, "this command has no option {option}"),
             Self::Missing(argument) => write!(f, "a {argument} is missing"),
+            Self::NoData => f.write_str("set needs data; set /a \"\" empties the znode"),
             Self::Number(token) => write!(f, "expected a number, found {token}"),
             Self::Server(token) => write!(f, "unknown server {token}"),
             Self::Unexpected(token) => write!(f, "unexpected argument {token}"),
@@ -472,11 +479,11 @@ mod tests {
         assert_eq!(op("delete -v 3 /a/n-"), Op::Delete { path: path(), version: Some(3) });
         assert_eq!(op("delete -v -1 /a/n-"), Op::Delete { path: path(), version: None });
         let set = Op::Set { path: path(), data: Rc::from(""), version: None };
-        assert_eq!(op("set /a/n-"), set);
+        assert_eq!(op("set /a/n- ''"), set);
         let mode = AddWatchMode::PersistentRecursive;
         assert_eq!(op("addWatch /a/n-"), Op::AddWatch { path: path(), mode });
         assert_eq!(op("close"), Op::Close);
-        assert_eq!(op("multi set /a/n-; close"), Op::Multi([set, Op::Close].into()));
+        assert_eq!(op("multi set /a/n- ''; close"), Op::Multi([set, Op::Close].into()));
         let recipe = RecipeSpec::Contend { lock_kind: LockKind::Leader, root: Path::new("/e") };
         assert_eq!(parsed("elect /e"), Ok(ClientCommand::StartRecipe(recipe)));
         assert_eq!(op("create /a b c -e"), op("create -e /a b c"));
@@ -498,7 +505,7 @@ mod tests {
             "set /a \"\"",
             "set /a \"\"two words\"\"",
             "set /a \" a blank at an end\"",
-            "set /a two  blanks",
+            "set /a \"two  blanks\"",
             "set /a \"an option: -v\"",
             "set /a it is 5\"",
             "get -w /a",
@@ -534,13 +541,28 @@ mod tests {
     }
 
     #[test]
-    fn interactive_set_requires_data() {
-        for text in ["set /a x", "set -v 3 /a \"\"", "set /a x -v 3", "delete /a", "renew"] {
-            assert_eq!(check_interactive(text), Ok(()), "{text}");
+    fn set_requires_data() {
+        for text in ["set /a", "set -v 3 /a", "set /a -v 3", "multi set /a; delete /b"] {
+            assert_eq!(parsed(text), Err(ParseError::NoData), "{text}");
         }
-        for text in ["set /a", "set -v 3 /a", "set /a -v 3"] {
-            assert_eq!(check_interactive(text), Err(ParseError::Invalid(NO_DATA)), "{text}");
-            assert!(parsed(text).is_ok(), "{text}");
+    }
+
+    #[test]
+    fn set_reads_data_and_version() {
+        for (arguments, data, version) in [
+            ("two 7", "two", Some(7)),
+            ("two   -1", "two", None),
+            ("'x    y' 7", "x    y", Some(7)),
+            ("\"x    y\"", "x    y", None),
+            ("x    y", "x y", None),
+            ("'two 7'", "two 7", None),
+            ("room two 7", "room two 7", None),
+            ("two 7 -v 3", "two 7", Some(3)),
+            ("7", "7", None),
+        ] {
+            let set = Op::Set { path: Path::new("/a"), data: Rc::from(data), version };
+            assert_eq!(op(&format!("set /a {arguments}")), set, "{arguments}");
+            assert_eq!(op(&show_op(&set)), set, "{arguments}");
         }
     }
 

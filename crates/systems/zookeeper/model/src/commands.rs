@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use protocol::NodeId;
-use system_api::{Button, CommandLine, Config, QUEUED};
+use system_api::{Button, CommandLine, Config};
 use verify::ActionError;
 use zookeeper::command::{self, ParseError};
-use zookeeper::{ClientCommand, LockKind, Op, RecipeSpec, WalkAction};
+use zookeeper::{ClientCommand, LockKind, RecipeSpec, WalkAction};
 
 use crate::system::{ZooKeeper, core_config};
 
@@ -69,12 +69,13 @@ impl CommandLine for ZooKeeper {
             let message = format!("{name} is a server; send commands to a client");
             return Err(ActionError::Invalid(message));
         }
-        // The digests of saved runs rely on repeated spaces being collapsed, even within quotes.
-        let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
-        let parsed = command::parse(&text, &|name| config.roster.node(name));
+        let parsed = command::parse(text, &|name| config.roster.node(name));
         parsed.map(|command| config.command(command)).map_err(|error| {
             if let ParseError::Server(name) = &error {
                 ActionError::unknown_node(name)
+            } else if error == ParseError::NoData {
+                // A stored run may have it, and must still open.
+                ActionError::Ambiguous(error.to_string())
             } else if let ParseError::Unknown(_) = &error {
                 let examples = self.examples().iter();
                 let names: BTreeSet<&str> =
@@ -111,32 +112,7 @@ impl CommandLine for ZooKeeper {
             || matches!(command, ClientCommand::Walk { action: WalkAction::List(_), .. })
     }
 
-    fn changed_value(
-        &self,
-        _: &Config,
-        command: &system_api::Message,
-        text: &str,
-    ) -> Option<String> {
-        let ClientCommand::Request { op, .. } = command.get::<ClientCommand>().unqueued() else {
-            return None;
-        };
-        let Op::Set { path, data, version: None } = &**op else { return None };
-        let (value, version) = command::split_positional_version(data)?;
-        // A closing quote after the number shows that it is meant as data.
-        if !text.split(' ').any(|word| word == version) {
-            return None;
-        }
-        Some(format!(
-            "stores “{data}” as the data. If {version} is a version, enter set -v {version} {path} {value}"
-        ))
-    }
-
     fn print(&self, config: &Config, command: &system_api::Message) -> String {
         command::show(command.get(), &|node| config.roster.name(node))
-    }
-
-    fn validate_user_input(&self, text: &str) -> Result<(), String> {
-        let text = text.strip_prefix(QUEUED).unwrap_or(text);
-        command::check_interactive(text).map_err(|error| error.to_string())
     }
 }

@@ -1,5 +1,6 @@
 //! Accepts `zkCli` lines as they are pasted from tutorials.
 
+use run_format::check::collapse_spaces;
 use system_api::{Config, Layout, PastedLine, Syntax, Token, is_dash};
 
 pub(crate) const SYNTAX: Syntax = Syntax {
@@ -41,7 +42,9 @@ fn is_data(Token { before, text: token, after }: Token<'_>) -> bool {
 }
 
 fn rewrite(config: &Config, line: PastedLine<'_>) -> Result<String, String> {
-    let mut tokens: Vec<&str> = line.text.split_whitespace().collect();
+    // Quoted data keeps its spaces, so the line is split at single ones.
+    let text = collapse_spaces(line.text);
+    let mut tokens: Vec<&str> = text.split(' ').collect();
     let in_prompt = line.prompt.strip_prefix("[zk:").and_then(|it| it.split('(').next());
     let address = if let ["-server" | "--server", address, ..] = tokens[..] {
         tokens.drain(..2);

@@ -70,9 +70,13 @@ impl<'a> Tokens<'a> {
         token.parse().map_err(|_| ParseError::Number(token.to_owned()))
     }
 
-    /// The rest of the line, without quotes around it.
+    /// The rest of the line. Repeated spaces count only within quotes around all of it.
     pub(super) fn data(&mut self) -> Rc<str> {
-        Rc::from(unquoted(std::mem::take(&mut self.rest).trim()))
+        let text = std::mem::take(&mut self.rest).trim();
+        if unquoted(text) != text {
+            return Rc::from(unquoted(text));
+        }
+        Rc::from(text.split_whitespace().collect::<Vec<_>>().join(" "))
     }
 }
 
