@@ -102,7 +102,10 @@ fn task_may_quote_links() {
 #[test]
 fn long_exercise_is_a_file() {
     let folder = assignment("long");
-    folder.write("tickets.js", format!("// {}\n", "long ".repeat(14_000)));
+    folder.write(
+        "tickets.js",
+        format!("// {}\n// SOLUTION\nsolve();\n// END\n", "long ".repeat(14_000)),
+    );
     folder.synod("link tickets.toml").assert_error("too long for a link. `synod show`");
     folder.synod("show tickets.toml").assert_status(0).assert_prints("long long");
 }

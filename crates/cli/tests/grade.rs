@@ -218,9 +218,9 @@ fn chooses_main_file() {
         .synod("grade lab.toml class")
         .assert_prints(",verdict,points_echo,points_again,")
         .assert_prints("\na,1,2,failed,1,0,again/")
-        .assert_prints("\nb,2,2,passed,1,1,")
+        .assert_prints("\nb,0,2,no verdict,0,0,,,\"There are several programs: node.js, old.js.")
         .assert_prints("\nc,0,2,no verdict,0,0,,,\"There are several programs: mine.js, old.js.");
-    let graded = submissions(&folder, "--main Mine.js --step 1");
+    let graded = submissions(&folder, "--main Mine.js --main node.js --step 1");
     assert_eq!(column(&graded, "/verdict"), ["passed"; 3]);
     let in_place = ["guess: lab-echo.js was graded in place of Mine.js"];
     assert_eq!([&graded[0]["review"], &graded[2]["review"]], [&json!(in_place), &json!([])]);
@@ -331,7 +331,7 @@ fn never_grades_problem_or_starter() {
 
 #[test]
 #[ignore = "slow: starts the command, which runs JavaScript"]
-fn guess_is_reviewed() {
+fn guess_has_no_verdict() {
     let folder = echo_class(
         "guesses",
         &[
@@ -538,11 +538,8 @@ fn fewer_seeds_get_a_warning() {
 }
 
 #[test]
-fn failure_with_full_points_is_reviewed() {
-    assert_eq!(
-        reviews(&search_class("full-points", "", ECHO_IF_ALONE), ""),
-        "ada | 2 | failed | full points: “Any order” failed in “Echo”, but has no points\n"
-    );
+fn failed_step_never_has_full_points() {
+    assert_eq!(reviews(&search_class("full-points", "", ECHO_IF_ALONE), ""), "ada | 1 | failed\n");
 }
 
 #[test]

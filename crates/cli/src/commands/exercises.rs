@@ -8,7 +8,7 @@ use exercises::{Exercise, Step};
 
 use crate::base::Failure;
 use crate::input::node::exercise;
-use crate::output::{self, ignored, write_columns};
+use crate::output::{self, write_columns};
 
 /// List the built-in exercises, or print the starter code of one
 #[derive(clap::Args)]
@@ -20,24 +20,21 @@ pub(crate) struct Options {
     #[arg(long, requires = "exercise")]
     step: Option<String>,
     /// Print the interfaces of a node and of a problem as a type file for your editor. Save it as synod.d.ts
-    #[arg(long, conflicts_with = "exercise")]
+    #[arg(long, conflicts_with_all = ["exercise", "step"])]
     types: bool,
 }
 
 /// Lists all built-in steps, or prints the starter code of one, or the type file.
 pub(crate) fn exercises(options: &Options, out: &mut dyn Write) -> Result<(), Failure> {
     if options.types {
-        ignored::warn(&["--step"], "the types are the same for every step");
         return Ok(write!(out, "{}\n{}", exercises::TYPES, exercises::PROBLEM_TYPES)?);
     }
     let Some(name) = &options.exercise else {
         let exercises: Vec<Exercise> = lessons::all_exercises().collect();
         return Ok(write_columns(&exercises.iter().flat_map(rows).collect::<Vec<_>>(), out)?);
     };
-    let step = exercise::step(name, options.step.as_deref()).map_err(Failure::Input)?;
-    for warning in step.marker_warnings() {
-        output::print_warning("", &warning);
-    }
+    let step = exercise::step_for_students(name, options.step.as_deref());
+    let step = step.map_err(Failure::Input)?;
     let Step { title, task, starter, .. } = step;
     let comment = |line: &str| format!("// {line}").trim_end().to_owned() + "\n";
     let heading = [title.as_str(), ""].into_iter();

@@ -22,7 +22,7 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 
-use exercises::{CheckRequest, Checker, Crashes, Exercise, Step};
+use exercises::{CheckRequest, Checker, Exercise, Step};
 use rayon::prelude::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIterator};
 use run_format::check::clean_text;
 
@@ -33,11 +33,15 @@ use self::submissions::Submission;
 use self::worker::{Interruption, Job, WorkerResult};
 use crate::base::{Failure, is_dash};
 use crate::input::node::exercise;
-use crate::input::node::seeds::{Seeds, request, warn_if_ignored};
+use crate::input::node::seeds::{Seeds, has_random_check, request};
 use crate::input::values;
 use crate::limits::batch::Jobs;
 use crate::output;
 use crate::output::progress::Progress;
+
+/// The first extra seed, far beyond those that students play. It is fixed, so that grading again
+/// gives the same points.
+const UNSEEN_SEED: u64 = 1_000_001;
 
 /// Check every submission in a folder, and write a table of points
 ///
@@ -45,9 +49,8 @@ use crate::output::progress::Progress;
 /// named as Moodle, Canvas, Blackboard or Brightspace export them.
 ///
 /// The table has the points, the failed checks, and a link or a file that replays the first failure.
-/// Read the rows that have a text under `review`: their program was a guess, could not be judged,
-/// failed for a reason outside its logic, or failed and lost no points. The exit status is 0 once the
-/// table is written.
+/// Read the rows that have a text under `review`: their program could not be judged, or failed for a
+/// reason outside its logic. The exit status is 0 once the table is written.
 #[derive(clap::Args)]
 pub(crate) struct Options {
     /// The file or the link of an exercise, or a built-in exercise or step, such as raft or raft/election
@@ -57,18 +60,15 @@ pub(crate) struct Options {
     /// The id or the number of the only step to check [default: all steps]
     #[arg(long)]
     step: Option<String>,
-    /// The main file of a submission that has several programs
+    /// The main file of a submission that has several programs; repeatable, and the first name that it has counts
     #[arg(long, value_name = "FILE.js")]
-    main: Option<String>,
-    /// After its own seeds, give each random check and the search as many again, from this one on
+    main: Vec<String>,
+    /// After its own seeds, give each random check and the search as many again, from this one on [default: 1000001]
     #[arg(long, value_name = "NUMBER", conflicts_with = "seeds")]
     extra_seeds_from: Option<u64>,
     /// Use only the seeds from A up to, but not including, B in each random check and in the search
     #[arg(long, value_name = "A..B", value_parser = values::seeds)]
     seeds: Option<Range<u64>>,
-    /// Also crash and restart programs written for Maelstrom, which have no disk
-    #[arg(long)]
-    crashes: bool,
     /// The file for the table; JSON if its name ends in .json
     #[arg(long, short, value_name = "OUT.csv", default_value = "-")]
     out: OsString,
@@ -84,14 +84,19 @@ pub(crate) struct Options {
 }
 
 impl Options {
+    /// The seeds that the user has chosen.
     fn seeds(&self) -> Seeds {
         Seeds::new(self.seeds.as_ref(), self.extra_seeds_from)
     }
 
+    /// The first of the seeds that are played besides those of the students.
+    fn extra_from(&self) -> Option<u64> {
+        self.seeds.is_none().then(|| self.extra_seeds_from.unwrap_or(UNSEEN_SEED))
+    }
+
     /// The checks of a step, for an empty program.
     fn request(&self, step: &Step) -> CheckRequest {
-        let crashes = if self.crashes { Crashes::Always } else { Crashes::Default };
-        request(step, &step.program(""), self.seeds(), crashes)
+        request(step, &step.program(""), Seeds::new(self.seeds.as_ref(), self.extra_from()))
     }
 
     fn job(&self, submission: &Submission, exercise: &Exercise, step: &Step) -> Job {
@@ -130,6 +135,7 @@ pub(crate) fn grade(options: &Options) -> Result<(), Failure> {
     let writes_json = options.writes_json()?;
     let opened = exercise::open(&options.exercise, options.step.as_deref());
     let (exercise, steps) = opened.map_err(Failure::Input)?;
+    options.seeds().require_random_check(&steps)?;
     let runs = steps.iter().map(|step| options.runs(step)).collect::<Result<Vec<_>, _>>()?;
     let own = [Path::new(&options.exercise), options.feedback.folder()];
     let found = submissions::find(&options.folder, &own).map_err(Failure::Input)?;
@@ -140,7 +146,10 @@ pub(crate) fn grade(options: &Options) -> Result<(), Failure> {
     let feedback = Feedback::new(&options.feedback, &found.submissions)?;
     let mut out = output::create(&options.out)?;
     options.seeds().warn_if_fewer(&steps);
-    warn_if_ignored(&steps);
+    let extra_from = options.extra_from().filter(|_| has_random_check(&steps));
+    if let Some(seed) = extra_from {
+        note(&format!("Random checks play their own seeds, and as many from {seed} on."));
+    }
     if !found.ignored.is_empty() {
         note(&format!("Not graded, as they are no submissions: {}", found.ignored.join(", ")));
     }
@@ -151,7 +160,9 @@ pub(crate) fn grade(options: &Options) -> Result<(), Failure> {
     let class = Class { options, exercise: &exercise, steps: &steps, runs: &runs, feedback };
     let grades = class.grade_all(&found.submissions);
     if writes_json {
-        output::json(&table::json(&steps, &grades, &found.ignored), &mut out)?;
+        let mut table = table::json(&steps, &grades, &found.ignored);
+        table["extra_seeds_from"] = extra_from.into();
+        output::json(&table, &mut out)?;
     } else {
         // Without a byte order mark, Excel misreads every name that is not ASCII.
         let mark = if is_dash(&options.out) { "" } else { "\u{feff}" };

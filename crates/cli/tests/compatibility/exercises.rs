@@ -86,7 +86,11 @@ fn starters_keep_their_digests() {
     // A first step, one that starts from an earlier solution, and one that starts with a bug.
     let names = ["broadcast/broadcast", "raft/election", "bug-two-decisions/two-decisions"];
     assert_equal_results(sample(steps(), &names), |step| {
-        let starter = folder.synod(&["exercises"], step).assert_status(0).stdout;
+        // The command prints the students' copy, which lacks a starter with an earlier solution.
+        let read = |name: &str| fs::read_to_string(folder.path(name)).map_err(|it| it.to_string());
+        let file = read(&format!("{}.toml", text(step, "exercise"))).unwrap();
+        let exercise = exercises::read(&file, &read).unwrap();
+        let starter = &exercise.step(text(step, "id")).unwrap().starter;
         fs::write(folder.path("starter.js"), starter).unwrap();
         [expected(&step["starter"]), folder.play("starter.js", step)]
     });

@@ -1,4 +1,4 @@
-//! Chooses the main file of a submission, reads its program, and says if that choice was a guess.
+//! Chooses the main file of a submission, and reads its program. It never guesses.
 
 use std::path::{Path, PathBuf};
 
@@ -31,7 +31,7 @@ pub(super) struct Search<'a> {
     /// Whether the files may be those of several students.
     pub(super) may_be_mixed: bool,
     /// The option `--main`.
-    pub(super) main: Option<&'a str>,
+    pub(super) main: &'a [String],
     pub(super) assignment: &'a Assignment,
 }
 
@@ -50,11 +50,15 @@ impl<'a> Search<'a> {
         if candidates.is_empty() {
             return self.shared_run().unwrap_or_else(|| Err(self.why_no_code(&set_aside)));
         }
-        let named: Vec<&str> = matching(&candidates, |name| self.is_named(name));
+        let mut by_main =
+            self.main.iter().map(|main| matching(&candidates, |name| has_name(name, main)));
+        let named = by_main.find(|named| !named.is_empty()).unwrap_or_default();
         let mut programs = matching(&candidates, |name| !is_tooling(name));
-        let has_only_tooling = programs.is_empty();
-        if has_only_tooling {
-            programs.clone_from(&candidates);
+        if programs.is_empty() && named.is_empty() {
+            let tests = listed(&candidates, NAMES_MAX);
+            return Err(format!(
+                "All its code is named like a test: {tests}. Choose a file with --main"
+            ));
         }
         let mut scripts = Vec::new();
         if named.is_empty() {
@@ -79,18 +83,14 @@ impl<'a> Search<'a> {
         let rivals = matching(&programs, |name| {
             !paths.contains(&self.files[name]) && !self.assignment.is_for_other_step(&stem(name))
         });
-        let mut guesses = Vec::from_iter(self.weigh(chosen, &named, &rivals)?);
-        if named.is_empty() {
-            if has_only_tooling {
-                guesses.push(format!("{chosen} was graded, although it is named like a test"));
-            }
-            if let Some(main) = self.main {
-                guesses.push(format!("{chosen} was graded in place of {main}"));
-            }
-            // The student may have meant the starter to load their file.
-            if let Some((name, _)) = set_aside.iter().find(|(_, why)| *why == NoAnswer::Starter) {
-                guesses.push(format!("{chosen} was graded, as {name} is the unchanged starter"));
-            }
+        if named.is_empty() && !rivals.is_empty() {
+            return Err(self.several(&[&[chosen][..], &rivals].concat()));
+        }
+        // `--main` is the teacher's decision, but it does not know which version a student meant.
+        let mut guesses = Vec::new();
+        let close = matching(&rivals, |rival| self.may_be_mixed || is_version(rival, chosen));
+        if !close.is_empty() {
+            guesses.push(format!("{chosen} was graded, and not {}", listed(&close, NAMES_MAX)));
         }
         let mut left_over = self.files.values().filter(|path| !paths.contains(path));
         if self.may_be_mixed && left_over.any(|path| !is_document(path)) {
@@ -140,9 +140,7 @@ impl<'a> Search<'a> {
 
     /// Whether `--main` names this file.
     fn is_named(&self, name: &str) -> bool {
-        let Some(main) = self.main else { return false };
-        let main = files::fold(main.replace('\\', "/").trim_start_matches("./"));
-        Path::new(&files::fold(name)).ends_with(main)
+        self.main.iter().any(|main| has_name(name, main))
     }
 
     /// The files that cannot be a node, provided that another can.
@@ -187,26 +185,6 @@ impl<'a> Search<'a> {
             }
         }
         Err(self.several(programs))
-    }
-
-    /// The guess that it was to pass over these other programs, if it was one. An error if a name
-    /// says too little to decide a grade.
-    fn weigh(
-        &self,
-        chosen: &str,
-        named: &[&str],
-        rivals: &[&str],
-    ) -> Result<Option<String>, String> {
-        let close = matching(rivals, |rival| self.may_be_mixed || is_version(rival, chosen));
-        if named.is_empty() && !close.is_empty() {
-            return Err(self.several(&[&[chosen], rivals].concat()));
-        }
-        // `--main` is the teacher's decision, but it does not know which version a student meant.
-        let passed_over = if named.len() == 1 { &close } else { rivals };
-        if passed_over.is_empty() {
-            return Ok(None);
-        }
-        Ok(Some(format!("{chosen} was graded, and not {}", listed(passed_over, NAMES_MAX))))
     }
 
     fn several(&self, programs: &[&str]) -> String {
@@ -290,6 +268,12 @@ impl<'a> Search<'a> {
 
 fn matching<'a>(names: &[&'a str], accepts: impl Fn(&str) -> bool) -> Vec<&'a str> {
     names.iter().copied().filter(|name| accepts(name)).collect()
+}
+
+/// Whether a file has this name, which may begin with some of its folders.
+fn has_name(file: &str, name: &str) -> bool {
+    let name = files::fold(name.replace('\\', "/").trim_start_matches("./"));
+    Path::new(&files::fold(file)).ends_with(name)
 }
 
 fn shared_program(path: &Path) -> Option<Program> {

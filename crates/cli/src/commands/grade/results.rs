@@ -60,26 +60,9 @@ impl Grade<'_> {
     /// Why a teacher should look at the submission, with the gravest reason first.
     pub(super) fn review(&self) -> Vec<String> {
         let mut doubts: Vec<Doubt> = self.steps.iter().flat_map(StepResult::doubts).collect();
-        doubts.extend(self.steps.iter().filter_map(|result| self.free_failure(result)));
         doubts.sort();
         doubts.dedup();
         doubts.iter().map(Doubt::to_string).collect()
-    }
-
-    /// The doubt about a step that has failed and still has all its points.
-    fn free_failure(&self, result: &StepResult<'_>) -> Option<Doubt> {
-        let (check, _) = result.report.first_failure()?;
-        let is_full = |result: &StepResult<'_>| result.points() == result.step.max_points();
-        // A step without points may be practice, so it matters only in a row that looks perfect.
-        let looks_passed = match result.step.max_points() {
-            0 => 0 < self.points() && self.steps.iter().all(is_full),
-            _ => is_full(result),
-        };
-        if !looks_passed {
-            return None;
-        }
-        let step = &result.step.title;
-        Some(Doubt::FullPoints(format!("“{}” failed in “{step}”, but has no points", check.title)))
     }
 
     /// The names of the files that no step has run.

@@ -9,9 +9,7 @@ use serde::{Deserialize, Serialize};
 pub(super) enum Doubt {
     /// A check has no verdict.
     NoVerdict(String),
-    /// The code has failed, and has lost no points by that.
-    FullPoints(String),
-    /// Another file may be the student's answer.
+    /// The submission also has a copy of the file that `--main` names, or files of other students.
     Guess(String),
     /// The code requires a file that was not handed in.
     MissingFile(String),
@@ -26,7 +24,6 @@ impl fmt::Display for Doubt {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::NoVerdict(details) => write!(f, "no verdict: {details}"),
-            Self::FullPoints(details) => write!(f, "full points: {details}"),
             Self::Guess(details) => write!(f, "guess: {details}"),
             Self::MissingFile(details) => write!(f, "missing file: {details}"),
             Self::NoStart(details) => write!(f, "does not start: {details}"),

@@ -59,7 +59,7 @@ pub(super) struct Job {
     /// Whether they may be those of several students.
     pub(super) may_be_mixed: bool,
     /// The option `--main`.
-    pub(super) main: Option<String>,
+    pub(super) main: Vec<String>,
     pub(super) assignment: Assignment,
     /// The checks, with a program that the submission replaces.
     pub(super) request: CheckRequest,
@@ -190,8 +190,7 @@ pub(crate) fn serve(out: &mut dyn Write) -> Result<(), Failure> {
     let Job { files, may_be_mixed, main, assignment, mut request } = job;
     json_promise::promise_json();
     let files = files.into_iter().map(|(name, path)| (name, path.into())).collect();
-    let search =
-        Search { files: &files, may_be_mixed, main: main.as_deref(), assignment: &assignment };
+    let search = Search { files: &files, may_be_mixed, main: &main, assignment: &assignment };
     let checker = match search.answer() {
         Ok(Answer { program, paths, doubts }) => {
             let paths = paths.into_iter().map(PathBuf::into_os_string).collect();

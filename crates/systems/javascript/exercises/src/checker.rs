@@ -43,10 +43,10 @@ impl Default for Options {
     }
 }
 
-/// Whether the default checks crash a Maelstrom program, which has no disk to recover from.
+/// Whether the checks crash a Maelstrom program, which has no disk to recover from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Crashes {
-    /// They do not. The checks that an exercise lists always run.
+    /// They do not. This is only for a workload without an exercise.
     Default,
     /// They do.
     Always,
@@ -69,11 +69,13 @@ pub struct CheckRequest {
 impl CheckRequest {
     /// The checks of a step, with the default options.
     pub fn new(step: &Step, program: &Program) -> Self {
+        // An exercise is graded, so the style of a program must not change its checks.
+        let crashes = if step.key.is_empty() { Crashes::Default } else { Crashes::Always };
         Self {
             checks: step.checks.clone(),
             program: program.clone(),
             starter: step.starter.clone(),
-            options: Options::default(),
+            options: Options { crashes, ..Options::default() },
         }
     }
 

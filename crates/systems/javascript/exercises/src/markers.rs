@@ -1,6 +1,6 @@
 //! Finds the comments that were meant to mark a region of the code, but do not.
 //!
-//! They get warnings and not errors, because such a comment may also be meant as it is.
+//! An exercise with one opens, but has no copy for students.
 
 use javascript_model::printable;
 
@@ -9,17 +9,17 @@ use crate::Step;
 /// The most characters of a line that a warning quotes.
 const QUOTE_MAX: usize = 60;
 /// The words that other tools put beside a marker, as in `// BEGIN SOLUTION`.
-const FILLERS: [&str; 5] = ["begin", "start", "end", "of", "region"];
+const FILLERS: [&str; 9] =
+    ["begin", "begins", "start", "starts", "end", "ends", "here", "of", "region"];
 
 impl Step {
-    /// What a teacher should know about its markers before handing out the starter, in sentences.
-    pub fn marker_warnings(&self) -> Vec<String> {
-        let mut warnings = Vec::new();
+    /// Refuses a starter that its markers have not made as they were meant to.
+    pub(crate) fn check_markers(&self) -> Result<(), String> {
         if let Some(line) = self.starter.lines().find(|line| resembles(line, "SOLUTION")) {
-            warnings.push(format!(
-                "The starter of “{}” has a part that is marked as its solution by `{}`, and \
-                 students can read it. Only `// SOLUTION` and `// END`, each alone on its line in \
-                 `code` or `code_file`, hide one",
+            return Err(format!(
+                "The starter of “{}” has a part that is marked as its solution by `{}`. Only \
+                 `// SOLUTION` and `// END`, each alone on its line in `code` or `code_file`, hide \
+                 one. If it marks none, reword the comment",
                 self.title,
                 printable(line.trim(), QUOTE_MAX)
             ));
@@ -27,14 +27,14 @@ impl Step {
         // One that is in both texts is a heading, such as `// STARTER CODE`.
         let is_lost = |line: &&str| resembles(line, "STARTER") && !self.starter.contains(*line);
         if let Some(line) = self.solution.as_deref().unwrap_or_default().lines().find(is_lost) {
-            warnings.push(format!(
+            return Err(format!(
                 "The starter of “{}” lacks the part after `{}`. Only `// STARTER`, alone on its \
                  line in `code` or `code_file`, begins one",
                 self.title,
                 printable(line.trim(), QUOTE_MAX)
             ));
         }
-        warnings
+        Ok(())
     }
 }
 

@@ -8,10 +8,14 @@ impl Step {
         self.points + self.checks.iter().map(|check| check.points).sum::<u32>()
     }
 
-    /// The points that this report of its checks earns.
+    /// The points that this report of its checks earns. Code that has not passed loses at least
+    /// one, even if the checks that it failed have none.
     pub fn points_for(&self, report: &Report) -> u32 {
+        if report.has_passed() {
+            return self.max_points();
+        }
         let checks = (0..self.checks.len()).map(|index| self.check_points_for(index, report));
-        checks.sum::<u32>() + if report.has_passed() { self.points } else { 0 }
+        checks.sum::<u32>().min(self.max_points().saturating_sub(1))
     }
 
     /// The part of them that the check with this index earns. Code that passes the step loses

@@ -11,7 +11,7 @@ use run_format::file::{FILE_MAX, repair, write_document};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
-use crate::{Step, read};
+use crate::{Exercise, Step, read};
 
 /// The fields of a step that hold code, name a file, or have a default that depends on those.
 const CODE_FIELDS: [&str; 10] = [
@@ -37,53 +37,59 @@ pub struct StudentCopy {
 }
 
 impl StudentCopy {
-    /// The copy of an exercise file. The arguments are those of [`read()`].
-    pub fn of(text: &str, files: &Files<'_>) -> Result<Self, FileError> {
-        let mut steps = read(text, files)?.steps;
-        let warnings = withhold_starters(&mut steps);
+    /// The copy of an exercise file. The arguments are those of [`read()`], and the error is a
+    /// message for the teacher.
+    pub fn of(text: &str, files: &Files<'_>) -> Result<Self, String> {
+        let mut exercise = read(text, files).map_err(|error| error.to_string())?;
+        let warnings = exercise.withhold_solutions()?;
 
         let text = repair(text);
         let mut document = DeTable::parse(&text).expect("the file has been read").into_inner();
-        for (table, step) in step_tables(&mut document).into_iter().zip(&steps) {
+        for (table, step) in step_tables(&mut document).into_iter().zip(&exercise.steps) {
             replace_code(table, step);
         }
         let file = write_document(&document);
         if FILE_MAX < file.len() {
-            return Err(FileError::TooLong);
+            return Err(FileError::TooLong.to_string());
         }
         Ok(Self { file, warnings })
     }
 }
 
-/// Replaces each starter that gives an earlier step away by the starter of that step, and returns
-/// the warnings.
-fn withhold_starters(steps: &mut [Step]) -> Vec<String> {
-    let originals = steps.to_vec();
-    let mut warnings = Vec::new();
-    for (index, step) in originals.iter().enumerate() {
-        let is_given_away = |other: &Step| gives_away(&step.starter, other);
-        let (earlier, rest) = originals.split_at(index);
-        if let Some(solved) = earlier.iter().rposition(is_given_away) {
-            let kept = steps[solved].starter.clone();
-            steps[index].starter = kept;
-            steps[index].continues = true;
-            // Such a step is about its starter, as when that has a bug to find.
-            let advice = if step.continues { "" } else { ", so check that its task still fits" };
-            warnings.push(format!(
-                "The starter of “{}” is left out, because it has the solution of “{}”. Students \
-                 continue with their own code{advice}",
-                step.title, earlier[solved].title
-            ));
-        } else if let Some(solved) = rest.iter().find(|other| is_given_away(other)) {
-            // No earlier code could take its place.
-            warnings.push(format!(
-                "The starter of “{}” has the solution of “{}”, and students can read it",
-                step.title, solved.title
-            ));
+impl Exercise {
+    /// Replaces each starter that gives an earlier step away by the starter of that step, and says
+    /// so in sentences. The error names a starter that has a solution all the same.
+    pub fn withhold_solutions(&mut self) -> Result<Vec<String>, String> {
+        let originals = self.steps.clone();
+        let steps = &mut self.steps;
+        let mut warnings = Vec::new();
+        for (index, step) in originals.iter().enumerate() {
+            let is_given_away = |other: &Step| gives_away(&step.starter, other);
+            let (earlier, rest) = originals.split_at(index);
+            if let Some(solved) = earlier.iter().rposition(is_given_away) {
+                let kept = steps[solved].starter.clone();
+                steps[index].starter = kept;
+                steps[index].continues = true;
+                // Such a step is about its starter, as when that has a bug to find.
+                let advice =
+                    if step.continues { "" } else { ", so check that its task still fits" };
+                warnings.push(format!(
+                    "The starter of “{}” is left out, because it has the solution of “{}”. \
+                     Students continue with their own code{advice}",
+                    step.title, earlier[solved].title
+                ));
+            } else if let Some(solved) = rest.iter().find(|other| is_given_away(other)) {
+                // No earlier code could take its place.
+                return Err(format!(
+                    "The starter of “{}” has the solution of “{}”. Take it out of the starter, or \
+                     remove the solution if students may read it",
+                    step.title, solved.title
+                ));
+            }
+            steps[index].check_markers()?;
         }
-        warnings.extend(steps[index].marker_warnings());
+        Ok(warnings)
     }
-    warnings
 }
 
 /// Whether code has most of the lines that the solution of a step adds to its starter. A later

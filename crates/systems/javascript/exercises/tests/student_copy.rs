@@ -44,7 +44,7 @@ fn starters(exercise: &Exercise) -> Vec<&str> {
 
 #[test]
 fn keeps_every_field_of_format_1() {
-    copy(FORMAT_1, &[]);
+    copy(FORMAT_1, &[("code/solution.js", "solve();")]);
 }
 
 #[test]
@@ -84,36 +84,40 @@ fn leaves_out_starter_with_earlier_solution() {
     assert_eq!((warnings.len(), starters(&copied)), (0, vec!["a()", "a()\nb()"]));
 }
 
-#[test]
-fn warns_of_starter_with_later_solution() {
-    let (warnings, _) =
-        copy(&with_steps(&["starter = 'b()'", "starter = 'a()'\nsolution = 'b()'"]), &[]);
-    assert_eq!(warnings, ["The starter of “1” has the solution of “2”, and students can read it"]);
+fn refusal(steps: &[&str]) -> Option<String> {
+    StudentCopy::of(&with_steps(steps), &|_| Err(String::new())).err()
 }
 
 #[test]
-fn warns_of_marked_solution_in_a_starter() {
-    let (warnings, _) = copy(&with_steps(&["starter = \"// SOLUTION\\na()\\n// END\""]), &[]);
-    assert!(warnings[0].contains("marked as its solution"), "{warnings:?}");
+fn refuses_starter_with_later_solution() {
+    let error = refusal(&["starter = 'b()'", "starter = 'a()'\nsolution = 'b()'"]).unwrap();
+    assert!(error.starts_with("The starter of “1” has the solution of “2”"), "{error}");
 }
 
 #[test]
-fn warns_of_near_markers() {
-    for (comment, count) in [
-        ("// SOLUTION: helpers", 1),
-        ("// SOLUTION for the helpers", 1),
-        ("// Solution: helpers", 1),
-        ("//SOLUTION", 1),
-        ("/* SOLUTION */", 1),
-        ("// --- begin solution ---", 1),
-        ("a(); // SOLUTION", 1),
-        ("// SOLUTION\n// STARTER: a stub\n// END", 1),
-        ("// YOUR SOLUTION HERE", 0),
-        ("// Solution goes here.", 0),
-        ("// STARTER CODE", 0),
+fn refuses_marked_solution_in_a_starter() {
+    let error = refusal(&["starter = \"// SOLUTION\\na()\\n// END\""]).unwrap();
+    assert!(error.contains("marked as its solution"), "{error}");
+}
+
+#[test]
+fn refuses_near_markers() {
+    for (comment, is_refused) in [
+        ("// Solution starts here", true),
+        ("// SOLUTION: helpers", true),
+        ("// SOLUTION for the helpers", true),
+        ("// Solution: helpers", true),
+        ("//SOLUTION", true),
+        ("/* SOLUTION */", true),
+        ("// --- begin solution ---", true),
+        ("a(); // SOLUTION", true),
+        ("// SOLUTION\n// STARTER: a stub\n// END", true),
+        ("// YOUR SOLUTION HERE", false),
+        ("// Solution goes here.", false),
+        ("// STARTER CODE", false),
     ] {
         let code = format!("{comment}\nb()\n// END helpers\n// SOLUTION\nc()\n// END\n");
-        let (warnings, _) = copy(&with_steps(&[&format!("code = {code:?}")]), &[]);
-        assert_eq!(warnings.len(), count, "{comment}: {warnings:?}");
+        let error = refusal(&[&format!("code = {code:?}")]);
+        assert_eq!(error.is_some(), is_refused, "{comment}: {error:?}");
     }
 }

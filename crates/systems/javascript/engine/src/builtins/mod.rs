@@ -1,5 +1,6 @@
 //! Replaces the parts of the language that differ between machines, or that can crash boa.
 
+mod date;
 mod json;
 mod locale;
 mod math;
@@ -23,6 +24,7 @@ pub(crate) fn install(context: &mut Context) -> JsResult<()> {
     journal::install(context)?;
     locale::install(context);
     regexp::install(context);
+    date::install(context)?;
     let classes = context.intrinsics().constructors();
     let [array, error, regexp] =
         [classes.array(), classes.error(), classes.regexp()].map(StandardConstructor::prototype);

@@ -7,6 +7,7 @@ use boa_engine::{Context, JsArgs, JsError, JsObject, JsResult, JsValue};
 use javascript_wire::limits;
 
 use super::node::misuse;
+use super::unavailable::refuse_with;
 use crate::builtins::too_deep;
 use crate::host::Host;
 use crate::inspect::Collection;
@@ -82,12 +83,17 @@ impl Cloner<'_> {
             let date = self.context.intrinsics().constructors().date().constructor();
             date.construct(&[value], None, self.context)
         } else {
+            // Node.js copies the others, but cannot copy these either.
+            if !original.is::<Proxy>() && !original.is_callable() {
+                let advice = "it copies arrays, objects, sets, maps and dates";
+                return Err(refuse_with(
+                    "structuredClone of this value",
+                    Some(advice),
+                    self.context,
+                ));
+            }
             let need = "structuredClone needs arrays, objects, sets, maps or dates";
             let error = misuse(need, &value, self.context);
-            // Node.js cannot copy these either.
-            if !original.is::<Proxy>() && !original.is_callable() {
-                return Err(error);
-            }
             let thrown = error.into_opaque(self.context)?;
             put(&thrown.to_object(self.context)?, "name", string("DataCloneError"));
             Err(JsError::from_opaque(thrown))

@@ -4,23 +4,17 @@ use boa_engine::property::PropertyDescriptor;
 use boa_engine::{Context, JsArgs, JsError, JsObject, JsResult, JsValue, NativeFunction};
 
 use crate::host::{Host, global_object};
-use crate::native::{Native, function, key, key_text, method, methods, object};
+use crate::native::{Native, function, key, key_text, method, methods, object, put};
 use crate::text::{printable, quoted};
 
 /// Globals of Node.js, and those of the language that expose the garbage collector or threads.
-const GLOBALS: &[&str] = &[
-    "AbortController",
-    "Atomics",
-    "EventTarget",
-    "FinalizationRegistry",
-    "Intl",
-    "SharedArrayBuffer",
-    "URL",
-    "WeakRef",
-    "WebAssembly",
-    "WebSocket",
-    "fetch",
-];
+const GLOBALS: &str = "AbortController AbortSignal Atomics Blob BroadcastChannel \
+    ByteLengthQueuingStrategy CompressionStream CountQueuingStrategy Crypto CryptoKey CustomEvent \
+    DOMException DecompressionStream Event EventTarget File FinalizationRegistry FormData Headers \
+    Intl MessageChannel MessageEvent MessagePort Performance PerformanceEntry PerformanceMark \
+    PerformanceMeasure PerformanceObserver ReadableStream ReadableStreamDefaultReader Request \
+    Response SharedArrayBuffer SubtleCrypto TextDecoderStream TextEncoderStream TransformStream URL \
+    URLSearchParams WeakRef WebAssembly WebSocket WritableStream WritableStreamDefaultWriter fetch";
 
 /// The modules of Node.js that reach beyond one process.
 const EXTERNAL_MODULES: &[&str] =
@@ -102,20 +96,32 @@ pub(super) fn refuse_module(specifier: &str, context: &Context) -> JsError {
 }
 
 pub(super) fn install(context: &mut Context) -> JsResult<()> {
-    for &name in GLOBALS {
+    for name in GLOBALS.split(' ') {
         let is_namespace = matches!(name, "Atomics" | "Intl" | "WebAssembly");
         let kind = if is_namespace { Type::Object } else { Type::Function };
         let get = NativeFunction::from_copy_closure(move |_, _, context| {
             stand_in(name, None, kind, context)
         });
+        // A program may have a global of its own with this name, or bring a polyfill.
+        let set = NativeFunction::from_copy_closure(move |_, args, context| {
+            global_object(context).delete_property_or_throw(key(name), context)?;
+            put(&global_object(context), name, args.get_or_undefined(0).clone());
+            Ok(JsValue::undefined())
+        });
         let accessor = PropertyDescriptor::builder()
             .get(function(name, get, context))
-            .set(refusal(name, None, context))
+            .set(function(name, set, context))
             .enumerable(false)
             .configurable(true);
         global_object(context).delete_property_or_throw(key(name), context)?;
         global_object(context).insert_property(key(name), accessor);
     }
+    let array = context.intrinsics().constructors().array().constructor();
+    methods(
+        &array,
+        &[("fromAsync", |_, _, context| Err(refuse("Array.fromAsync", context)))],
+        context,
+    );
     Ok(())
 }
 
