@@ -20,27 +20,25 @@ mod show;
 mod shrink;
 mod why;
 
-use std::collections::BTreeSet;
 use std::ffi::OsString;
 use std::io;
 
-use clap::parser::ValueSource;
 use clap::{Arg, ArgMatches, CommandFactory, FromArgMatches, Parser};
 
 use crate::base::{BUILD, Failure};
 use crate::input::source::Source;
 use crate::input::{node, values};
 use crate::limits::code_time::{self, TimeLimits};
-use crate::limits::engine;
 use crate::limits::memory::MemoryLimit;
-use crate::output::{ignored, json_promise};
+use crate::output::json_promise;
 
 const TEMPLATE: &str = "{usage-heading} {usage}\n\n{about-with-newline}\n{all-args}{after-help}";
 
 const GENERAL: &str = "\
 A run is the name of a built-in scenario, a scenario file, a link, or the part of a link from #s= on.
 Use - to read it from standard input.
-Exit status: 0 on success, 1 if an invariant was violated, 2 if the arguments or input are invalid.";
+Exit status: 0 on success, 1 if an invariant was violated, 2 if the arguments or input are invalid
+or there is no verdict.";
 
 /// The commands that simulate nothing, and so have no limits. `grade` has limits for its workers.
 const UNLIMITED: [&str; 7] =
@@ -69,7 +67,10 @@ pub(crate) enum Command {
         /// Print a full URL that begins with this one, not only the fragment from #s= on
         #[arg(long, value_name = "URL")]
         base: Option<String>,
-        /// Leave the speaker notes out of the link of a deck
+        /// Put the speaker notes into the link of a deck, where anyone who has it can read them
+        #[arg(long, overrides_with = "no_notes")]
+        notes: bool,
+        /// Leave them out, which is the default
         #[arg(long)]
         no_notes: bool,
     },
@@ -136,8 +137,11 @@ fn with_limits(command: clap::Command) -> clap::Command {
     if !RUN_CODE.contains(&command.get_name()) {
         return command;
     }
+    // A built-in system runs no code.
+    let system = command.get_arguments().map(Arg::get_id).find(|id| *id == "system").cloned();
     let time = |name: &'static str, help: &'static str| {
         let option = Arg::new(name).long(name).value_name("TIME").help(help);
+        let option = option.conflicts_with_all(system.clone());
         option.value_parser(values::time).help_heading(node::HEADING)
     };
     let step =
@@ -157,11 +161,8 @@ pub(crate) struct Limits {
 
 /// Reads the command and its limits, if it has any. Exits after the help, the version or an error.
 pub(crate) fn read() -> (Command, Option<Limits>) {
-    let mut definition = definition();
-    let matches = definition.get_matches_mut();
+    let matches = definition().get_matches();
     let (name, options) = matches.subcommand().expect("a command is required");
-    let subcommand = definition.find_subcommand(name).expect("it has been parsed");
-    ignored::set_entered(entered(subcommand, options));
     if value(options, "json") == Some(true) {
         json_promise::promise_json();
     }
@@ -178,17 +179,6 @@ pub(crate) fn read() -> (Command, Option<Limits>) {
     (Command::from_arg_matches(&matches).unwrap_or_else(|error| error.exit()), limits)
 }
 
-/// The long names of the options on the command line.
-fn entered(command: &clap::Command, options: &ArgMatches) -> BTreeSet<String> {
-    let is_entered = |option: &&Arg| {
-        let id = option.get_id();
-        options.ids().any(|present| present == id)
-            && options.value_source(id.as_str()) == Some(ValueSource::CommandLine)
-    };
-    let names = command.get_arguments().filter(is_entered).filter_map(Arg::get_long);
-    names.map(|name| format!("--{name}")).collect()
-}
-
 /// The value of an option, if the command has that option and it is set.
 fn value<T: Copy + Send + Sync + 'static>(options: &ArgMatches, id: &str) -> Option<T> {
     options.try_get_one(id).ok().flatten().copied()
@@ -196,24 +186,14 @@ fn value<T: Copy + Send + Sync + 'static>(options: &ArgMatches, id: &str) -> Opt
 
 /// Executes a command, and returns its exit status.
 pub(crate) fn execute(command: &Command) -> Result<u8, Failure> {
-    let status = dispatch(command)?;
-    // `grade` leaves the code to its workers, and their options are not the user's.
-    if !engine::has_run() && !matches!(command, Command::Grade(_) | Command::GradeWorker) {
-        let reason = "it is for your own code, and this command ran none";
-        ignored::warn(&["--console", "--max-step-time", "--max-time"], reason);
-    }
-    Ok(status)
-}
-
-fn dispatch(command: &Command) -> Result<u8, Failure> {
     // Not locked, because the watchdog may have to write the result.
     let mut out = io::stdout();
     match command {
         Command::Run(options) => return run::run(options, &mut out),
         Command::History(options) => return history::history(options, &mut out),
         Command::Completions { shell } => completions::completions(*shell, &mut out)?,
-        Command::Link { source, base, no_notes } => {
-            let notes = if *no_notes { link::Notes::Omit } else { link::Notes::Keep };
+        Command::Link { source, base, notes, no_notes: _ } => {
+            let notes = if *notes { link::Notes::Keep } else { link::Notes::Omit };
             link::link(source, base.as_deref().unwrap_or_default(), notes, &mut out)?;
         }
         Command::Show { source } => show::show(source, &mut out)?,

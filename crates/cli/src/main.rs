@@ -2,8 +2,8 @@
 //!
 //! It runs scenarios, converts between files and links, draws and explains runs, writes traces, fuzzes,
 //! model-checks, grades submissions, checks histories, and replays recordings of real servers. Exit status: 0 on
-//! success, 1 if an invariant was violated, 2 if the arguments or the input are invalid, or the
-//! command exceeds a limit on memory or real time.
+//! success, 1 if an invariant was violated, 2 if the arguments or the input are invalid, there is no
+//! verdict, or the command exceeds a limit on memory or real time.
 //!
 //! Each module below is a layer, and uses only those under it. Within a layer, no two modules use
 //! each other. `crates/tools/xtask/tests/tidy/module_layers.rs` checks both.

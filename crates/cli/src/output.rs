@@ -1,7 +1,6 @@
 //! Output files, warnings, progress, and text that is safe to print.
 
 mod file;
-pub(crate) mod ignored;
 pub(crate) mod json_promise;
 pub(crate) mod progress;
 

@@ -1,7 +1,7 @@
 //! Files and links store older names for some commands, settings and invariants. Each standard
 //! alias gives the same run, digest and link as its stored name.
 
-use crate::common::synod;
+use crate::common::{Output, synod};
 
 const STANDARD: &str = r#"
 lab = "pbft"
@@ -50,9 +50,10 @@ const ALIASES: [(&str, &str); 9] = [
     ("invariant violated", "promise broken"),
 ];
 
-/// The output of a command that must succeed, without the line that has its wall-clock time.
+/// The output of a command that must not be refused, without the line that has its wall-clock time.
 fn stdout_of(arguments: &[&str], input: &str) -> String {
-    let stdout = synod(arguments, input).assert_status(0).stdout;
+    let Output { stdout, stderr, .. } = synod(arguments, input);
+    assert!(!stdout.is_empty(), "{arguments:?}: {stderr}");
     stdout.lines().filter(|line| !line.starts_with("Time ")).collect::<Vec<_>>().join("\n")
 }
 

@@ -209,7 +209,7 @@ fn rejects_malformed_actions() {
     }
     // A larger cluster has these nodes, so the script stays usable with other settings.
     for command in ["crash s9", "c7 put x 1", "drop s1>s9#2"] {
-        let output = synod(&["run", "-"], &run(command)).assert_status(0);
+        let output = synod(&["run", "-"], &run(command)).assert_status(2);
         output.assert_prints(&format!("{command} (refused: "));
     }
 }
@@ -272,7 +272,7 @@ fn report_has_alerts_percentiles_and_differences() {
 #[test]
 fn servers_option_sets_pbft_replicas() {
     let output = synod(&["model-check", "pbft", "--servers", "5", "--max-states", "10"], "");
-    output.assert_status(0).assert_prints("replicas");
+    output.assert_status(2).assert_prints("replicas");
 }
 
 #[test]

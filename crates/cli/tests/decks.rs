@@ -41,7 +41,7 @@ fn run_checks_every_slide() {
     }
     for (old, new, problem) in [
         ("at = \"500ms\"", "when = \"committed 900\"", "does not happen before the run ends"),
-        ("ask = \"Who leads?\"", "do = \"crash s77\"", "refused: Unknown node"),
+        ("ask = \"Who leads?\"", "do = \"crash s77\"", "Unknown node"),
         (
             "\"multipaxos\"",
             "\"multipaxos\"\nexpect = \"violates Agreement\"",
@@ -58,7 +58,7 @@ fn run_checks_every_slide() {
 fn link_and_file_variants_are_equivalent() {
     let canonical = synod(&["show", "-"], DECK).stdout;
     assert!(canonical.contains("[slide.run.with]"), "{canonical}");
-    let link = synod(&["link", "-", "--base", "https://example.org/"], DECK).stdout;
+    let link = synod(&["link", "-", "--notes", "--base", "https://example.org/"], DECK).stdout;
     for link in [link.trim(), &format!("{}&slide=2.", link.trim()), LINK] {
         assert_eq!(synod(&["show", link], "").stdout, canonical, "{link}");
     }

@@ -53,7 +53,10 @@ fn trace_summary(run: &SavedRun, arguments: &[&str]) -> Value {
     let output = synod(&[&["run", "-", "--trace", "-"], arguments].concat(), &file::write(run));
     let last: Value = serde_json::from_str(output.stdout.lines().last().unwrap()).unwrap();
     let violations = last["summary"]["breaches"].as_array().unwrap().len();
-    assert_eq!(output.status, i32::from(violations > 0), "{}", output.stderr);
+    // A run that is cut short may not have done what it expects.
+    let has_verdict = !output.stderr.contains("\nNo verdict. ");
+    let status = if has_verdict { i32::from(violations > 0) } else { 2 };
+    assert_eq!(output.status, status, "{}", output.stderr);
     last["summary"].clone()
 }
 

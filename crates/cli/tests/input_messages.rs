@@ -20,7 +20,8 @@ fn deck(run: &str) -> String {
 #[test]
 fn every_command_warns_of_unknown_node() {
     for command in ["run", "link", "show", "draw", "history"] {
-        let output = synod(&[command, "-"], UNKNOWN).assert_status(0);
+        let has_verdict = matches!(command, "run" | "history");
+        let output = synod(&[command, "-"], UNKNOWN).assert_status(if has_verdict { 2 } else { 0 });
         let warning = format!("synod: warning: Standard input: {UNKNOWN_WARNING}\n");
         assert!(output.stderr.starts_with(&warning), "{command}: {}", output.stderr);
     }
@@ -42,25 +43,22 @@ fn decks_and_comparisons_warn_of_unknown_node() {
 
 #[test]
 #[ignore = "slow: starts the command many times"]
-fn unknown_node_fails_scenario_expectation() {
+fn unknown_node_has_no_verdict() {
     for steps in [
         "action = [{ at = '1s', do = 'crash 1' }]",
         "action = [{ when = 's9 leads', do = 'crash s1' }]",
         "intervention = [{ at = '1s', do = 'crash s9' }]",
     ] {
         let run = format!("system = 'raft'\nuntil = '2s'\n{steps}\n");
-        assert_eq!(synod(&["run", "-"], &run).status, 0, "{steps}");
-        let expecting = format!("{run}expect = 'holds'\n");
-        for input in [deck(&expecting), expecting] {
-            synod(&["run", "-"], &input).assert_status(1).assert_prints("FAILED");
-        }
+        assert_eq!(synod(&["run", "-"], &run).status, 2, "{steps}");
+        synod(&["run", "-"], &deck(&run)).assert_status(1).assert_prints("FAILED");
     }
 }
 
 #[test]
-fn refused_action_fails_scenario_expectation() {
+fn refused_action_has_no_verdict() {
     let run = "system = 'etcd'\nexpect = 'holds'\naction = [{ at = '3s', do = 'c1 put a “b' }]";
-    let output = synod(&["run", "-"], run).assert_status(1);
+    let output = synod(&["run", "-"], run).assert_status(2);
     output.assert_stderr("Action 1 is refused: ");
     assert!(!output.stderr.contains("The nodes of this run"), "{}", output.stderr);
     assert_eq!(report(run)["warnings"][0]["kind"], "refused-action");

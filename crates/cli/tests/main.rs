@@ -43,6 +43,7 @@ mod supervisor;
 mod trace;
 mod trace_checker;
 mod trace_zookeeper;
+mod verdicts;
 mod why;
 mod why_claims;
 mod why_reasons;

@@ -26,7 +26,7 @@ fn reports_explored_states_and_bounds() {
         (["--max-states", "500", "--crashes", "1"], "in 500 states, up to the state limit; "),
         (["--max-depth", "4", "--drops", "1"], "up to the depth limit of 4 steps; "),
     ] {
-        model_check("raft", &args).assert_status(0).assert_prints(message);
+        model_check("raft", &args).assert_status(2).assert_prints(message);
     }
 }
 
@@ -126,7 +126,7 @@ fn warns_about_model_limits() {
     assert!(!correct.stdout.contains(hint), "{}", correct.stdout);
     let scripted = "system = \"raft\"\n[[action]]\nat = \"1s\"\ndo = \"crash s1\"\n";
     let from = synod(&["model-check", "raft", "--from", "-", "--max-states", "100"], scripted);
-    assert!(from.stdout.contains("is ignored") && !correct.stdout.contains("is ignored"));
+    from.assert_error("has a script, which a model check cannot play");
     let lease = model_check("raft", &["--bug", "lease-without-drift"]);
     lease.assert_error("leases need a running clock");
 }
@@ -135,7 +135,7 @@ fn warns_about_model_limits() {
 fn reports_expected_violations() {
     let disjoint = ["--servers", "2", "--set", "phase1-quorum=1", "--set", "phase2-quorum=1"];
     let options = [&disjoint[..], &["--max-depth", "11"]].concat();
-    let text = model_check("paxos", &options).assert_status(0);
+    let text = model_check("paxos", &options).assert_status(2);
     text.assert_starts_with("Paxos: no unexpected violation in ");
     text.assert_prints("The first violates “Agreement”: Two values are chosen");
     text.assert_prints("can be disjoint.");
@@ -159,7 +159,7 @@ fn missed_bug_comes_first() {
         (["--bug", "vote-not-durable"], "it lies beyond this search"),
         (["--bug", "fixed-timeout"], "it stalls the cluster"),
     ] {
-        let output = check(&args).assert_status(0);
+        let output = check(&args).assert_status(2);
         let first_line = output.stdout.lines().next().unwrap();
         assert!(first_line.contains(&format!("is real, but was not found: {reason}")), "{args:?}");
     }

@@ -1,4 +1,4 @@
-//! An option has its effect, or is refused, or gets a warning.
+//! An option has its effect, or is refused before anything runs.
 
 use run_format::Setting;
 
@@ -32,68 +32,48 @@ const HISTORY: &str = r#"{"process":0,"type":"invoke","f":"acquire"}
 {"process":0,"type":"ok","f":"acquire"}
 "#;
 
-/// A command that succeeds, and the options in it that have no effect.
-const IGNORED: &[(&str, &[&str])] = &[
-    ("run duel --until 1ms --slide", &["--slide"]),
+/// A command that succeeds, and options that would have no effect on it.
+const CASES: &[(&str, &[&str])] = &[
+    ("run duel --until 1ms --invariants", &["--slide", "--slide 1"]),
+    ("run deck.toml", &["--invariants", "--console", "--seed 1"]),
     (
-        "run duel --until 1ms --console --max-step-time 1s --max-time 1s",
-        &["--console", "--max-step-time", "--max-time"],
+        "run --node ids.js --workload unique-ids --until 1ms --console --max-time 1min",
+        &["--step 1", "--set workload=echo", "--set values=with-zero"],
     ),
-    (
-        "run deck.toml --invariants --console --max-time 1s",
-        &["--invariants", "--console", "--max-time"],
-    ),
-    ("run --node ids.js --workload unique-ids --until 1ms --step 1", &["--step"]),
-    (
-        "run --node ids.js --workload unique-ids --until 1ms --set workload=echo",
-        &["--set workload"],
-    ),
-    ("show code.toml --node ids.js --workload echo --set workload=unique-ids", &["--workload"]),
-    ("history introduction --until 1ms --max-time 1s", &["--max-time"]),
-    ("why duel --at 1ms --slide --max-step-time 1s", &["--slide", "--max-step-time"]),
-    ("link duel --slide --no-notes", &["--slide", "--no-notes"]),
-    ("link exercise.toml --no-notes", &["--no-notes"]),
-    ("show duel --slide", &["--slide"]),
-    ("draw first-lock --at 1ms --logs --max-time 1s", &["--logs", "--max-time"]),
-    (
-        "draw duel --at 1ms --view sequence --format mermaid --theme dark --size 480x300",
-        &["--theme", "--size"],
-    ),
-    ("draw duel --at 1ms --view sequence --format shiviz --theme light", &["--theme"]),
-    ("export deck.toml -o site --max-time 1s", &["--max-time"]),
-    ("exercises --types --step 1", &["--step"]),
-    ("check-history history.jsonl --model mutex --initial 0", &["--initial"]),
-    ("model-check paxos --max-depth 1 --servers 2 --set servers=3", &["--set servers"]),
-    (
-        "fuzz paxos --seeds 0..1 --workload echo --problem ids.js --crashes --save run.toml",
-        &["--workload", "--problem", "--crashes", "--save"],
-    ),
-    (
-        "fuzz paxos --seeds 0..1 --exercise raft --step 1 --console --max-step-time 1s --max-time 1s",
-        &["--exercise", "--step", "--console", "--max-step-time", "--max-time"],
-    ),
-    (
-        "fuzz paxos --seeds 1..2 --bug acceptor-forgets --write bugs.md --set bug=none",
-        &["--write", "--set bug"],
-    ),
-    (
-        "fuzz --node ids.js --exercise exercise.toml --write bugs.md --seeds 0..2 --crashes",
-        &["--write", "--seeds", "--crashes"],
-    ),
-    (
-        "fuzz --node ids.js --exercise exercise.toml --extra-seeds-from 9 --save run.toml --console",
-        &["--extra-seeds-from", "--save", "--console"],
-    ),
-    ("grade exercise.toml class --seeds 0..2 --crashes", &["--seeds", "--crashes"]),
-    ("grade exercise.toml class --extra-seeds-from 9 --max-time 1min", &["--extra-seeds-from"]),
-    // The same options, where they have their effect.
-    ("run --node ids.js --workload unique-ids --until 1ms --console --max-time 1min", &[]),
-    ("run duel --until 1ms --invariants", &[]),
-    ("show code.toml --node ids.js --set workload=echo", &[]),
+    ("show code.toml --node ids.js --set workload=unique-ids", &["--workload echo"]),
+    ("why duel --at 1ms", &["--slide"]),
+    ("link duel --no-notes", &["--slide", "--notes"]),
+    ("link exercise.toml", &["--notes"]),
+    ("link deck.toml --notes", &[]),
     ("show paxos --slide duel", &[]),
-    ("link deck.toml --no-notes", &[]),
+    ("draw first-lock --at 1ms", &["--logs"]),
     ("draw duel --at 1ms --logs --theme dark --size 480x300", &[]),
-    ("draw duel --at 1ms --view sequence --format mermaid", &[]),
+    ("draw duel --at 1ms --view sequence --format mermaid", &["--theme light", "--size 480x300"]),
+    ("exercises --types", &["--step 1"]),
+    ("check-history history.jsonl --model mutex", &["--initial 0"]),
+    ("model-check raft --servers 1 --bug half-quorum", &["--set servers=3", "--set bug=none"]),
+    (
+        "fuzz paxos --seeds 0..1",
+        &[
+            "--workload echo",
+            "--problem ids.js",
+            "--crashes",
+            "--save run.toml",
+            "--exercise raft",
+            "--step 1",
+            "--console",
+            "--max-step-time 1s",
+            "--max-time 1s",
+            "--write bugs.md",
+        ],
+    ),
+    ("fuzz paxos --seeds 1..2 --bug acceptor-forgets", &["--write bugs.md", "--set bug=none"]),
+    ("fuzz redis --seeds 0..1 --set deployment=single", &["--set quorum=2"]),
+    (
+        "fuzz --node ids.js --exercise exercise.toml",
+        &["--write bugs.md", "--seeds 0..2", "--crashes", "--extra-seeds-from 9"],
+    ),
+    ("grade exercise.toml class --max-time 1min", &["--seeds 0..2", "--extra-seeds-from 9"]),
 ];
 
 fn folder() -> Folder {
@@ -109,35 +89,16 @@ fn folder() -> Folder {
     Folder::new("options", &files)
 }
 
-fn ignored(output: &Output) -> Vec<&str> {
-    let warnings = output.stderr.lines().filter_map(|line| line.strip_prefix("synod: warning: "));
-    warnings.filter_map(|warning| Some(warning.split_once(" has no effect, because ")?.0)).collect()
-}
-
 #[test]
 #[ignore = "slow: starts the command many times"]
-fn option_without_effect_gets_a_warning() {
+fn option_without_effect_is_refused() {
     let folder = folder();
-    let mut wrong = Vec::new();
-    for (line, expected) in IGNORED {
-        let output = folder.synod(line);
-        if output.status != 0 || ignored(&output) != *expected {
-            wrong.push(format!("{line}\nexit status {}\n{}", output.status, output.stderr));
+    for (line, options) in CASES {
+        folder.synod(line).assert_status(0);
+        for option in *options {
+            let Output { status, stdout, stderr, .. } = folder.synod(&format!("{line} {option}"));
+            assert_eq!((status, &*stdout), (2, ""), "{line} {option}: {stderr}");
         }
-    }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-}
-
-#[test]
-fn unused_setting_gets_a_warning() {
-    let cases = [
-        ("show --node ids.js --workload unique-ids --set values=with-zero", "values"),
-        ("model-check redis --max-depth 1 --set deployment=single --set quorum=2", "quorum"),
-        ("fuzz redis --seeds 0..1 --set deployment=single --set quorum=2", "quorum"),
-    ];
-    let folder = folder();
-    for (line, key) in cases {
-        folder.synod(line).assert_status(0).assert_stderr(&format!("“{key}” has no effect with"));
     }
 }
 

@@ -37,7 +37,7 @@ fn interrupted_grade_keeps_the_table() {
     folder.write("class/index.html", "");
     let command = "grade broadcast class --out old.csv";
     let mut child = folder.command(command).stderr(Stdio::piped()).spawn().unwrap();
-    let note = BufReader::new(child.stderr.take().unwrap()).lines().next();
+    let note = BufReader::new(child.stderr.take().unwrap()).lines().nth(1);
     child.kill().unwrap();
     child.wait().unwrap();
     assert!(note.unwrap().unwrap().starts_with("Not graded"));

@@ -61,17 +61,6 @@ fn positional_watch_is_set() {
 }
 
 #[test]
-fn positional_version_gets_warning() {
-    let warnings = |command| column(&run("zookeeper", &[command]), "warnings", "message");
-    let expected = "Action 1 stores “two 7” as the data. If 7 is a version, enter set -v 7 /a two";
-    assert_eq!(warnings("c1 set /a two 7"), [expected]);
-    assert_eq!(warnings("c1 set /a 'x y' -1").len(), 1);
-    for data in ["c1 set /a 'two 7'", "c1 set /a 7", "c1 set -v 1 /a two 7", "c1 set /a it is 7"] {
-        assert_eq!(warnings(data), [""; 0], "{data}");
-    }
-}
-
-#[test]
 fn refusal_names_what_to_enter() {
     for (system, command, advice) in [
         ("zookeeper", "c1 get /a false", "use -w"),
@@ -136,7 +125,7 @@ fn impossible_condition_gets_warning() {
             "system = '{system}'\nuntil = '1ms'\nconfig = {{ {config} }}\n\
              action = [{{ when = '{possible}', say = 'A' }}, {{ when = '{impossible}', say = 'B' }}]"
         );
-        let output = synod(&["run", "-", "--json"], &file).assert_status(0);
+        let output = synod(&["run", "-", "--json"], &file).assert_status(2);
         assert_eq!(column(&output, "warnings", "kind"), ["impossible-condition"], "{file}");
         let message = &column(&output, "warnings", "message")[0];
         assert!(message.starts_with("Action 2 ") && message.contains(reason), "{message}");

@@ -83,21 +83,19 @@ fn export_warns_of_broken_code() {
 
 #[test]
 #[ignore = "slow: exports or plays whole decks"]
-fn link_keeps_the_notes_unless_asked() {
+fn link_has_the_notes_only_if_asked() {
     const TALK: &str = "deck = 1\n[[slide]]\ntitle = 'Hello'\nnotes = 'Secret'\nprose = 'Public'";
-    for (arguments, has_notes) in
-        [(&["link", "-"][..], true), (&["link", "-", "--no-notes"], false)]
-    {
-        let link = synod(arguments, TALK).assert_status(0);
-        assert_eq!(link.stderr.contains("--no-notes"), has_notes);
-        let file = synod(&["show", "-"], &link.stdout).assert_status(0).stdout;
+    for (arguments, has_notes) in [
+        (&["link", "-"][..], false),
+        (&["link", "-", "--notes"], true),
+        (&["link", "-", "--notes", "--no-notes"], false),
+        (&["run", "-"], false),
+    ] {
+        let output = synod(arguments, TALK).assert_status(0).stdout;
+        let link = output.split_whitespace().next_back().unwrap();
+        let file = synod(&["show", link], "").assert_status(0).stdout;
         assert_eq!((file.contains("Secret"), file.contains("Public")), (has_notes, true));
-        let report = synod(&["run", "-"], &file).stdout;
-        assert_eq!(report.contains("--no-notes"), has_notes);
     }
     let link = synod(&["link", "raft"], "");
     assert_eq!((link.stdout.trim(), link.stderr.trim()), ("#deck=raft", ""));
-    let link = synod(&["link", "raft", "--no-notes"], "");
-    assert_eq!(link.stdout.trim(), "#deck=raft");
-    assert!(link.stderr.contains("--no-notes has no effect"), "{}", link.stderr);
 }

@@ -98,7 +98,7 @@ fn topology_takes_no_reply_of_a_request() {
 
 /// The kind and the message of each warning of a run that has an `expect`.
 fn warnings(fields: &str) -> Vec<String> {
-    let report = run(&format!("expect = 'holds'\nuntil = '10ms'\n{fields}"), &["--json"]).json();
+    let report = run(&format!("until = '10ms'\n{fields}"), &["--json"]).json();
     let line = |it: &serde_json::Value| {
         format!("{}: {}", it["kind"].as_str().unwrap(), it["message"].as_str().unwrap())
     };

@@ -15,7 +15,7 @@ use verify::linearizability::{
 
 use crate::base::Failure;
 use crate::input::{edn, jepsen_text, reading, values};
-use crate::output::{self, ignored};
+use crate::output;
 
 /// The time limit if neither `--timeout` nor `--max-states` is given.
 const TIMEOUT: Duration = Duration::from_mins(1);
@@ -54,8 +54,9 @@ fn read_model(name: &str) -> Result<Model, &'static str> {
 
 /// Checks a history, writes the verdict, and returns the exit status.
 pub(crate) fn check_history(options: &CheckHistory, out: &mut dyn Write) -> Result<u8, Failure> {
-    if options.model == Model::Mutex {
-        ignored::warn(&["--initial"], "a mutex has no value, and always starts free");
+    if options.model == Model::Mutex && options.initial.is_some() {
+        let message = "A mutex has no value, and always starts free. Remove --initial";
+        return Err(Failure::Input(message.to_owned()));
     }
     let file = &options.file;
     let bytes = reading::read_bytes(file, u64::MAX);

@@ -17,7 +17,7 @@ use system_api::ThumbnailView;
 use crate::base::{Failure, STEPS};
 use crate::input::source::Source;
 use crate::input::values;
-use crate::output::{self, ignored};
+use crate::output;
 
 /// Draw the cluster at a given time, a sequence diagram, or the strip
 ///
@@ -41,9 +41,9 @@ pub(crate) struct Options {
     /// The output file
     #[arg(long, short, value_name = "FILE", default_value = "-")]
     out: OsString,
-    /// light, dark or projector, which is three times as large
-    #[arg(long, default_value = "light", value_parser = read_theme)]
-    theme: Theme,
+    /// light, dark or projector, which is three times as large [default: light]
+    #[arg(long, value_parser = read_theme)]
+    theme: Option<Theme>,
     /// Layout size, from 240x180 to 4000x3000. A strip takes only the width, and a sequence diagram at least the width that it needs [default: 960x600, or 640x400 for projector]
     #[arg(long, value_name = "WIDTHxHEIGHT", value_parser = read_size)]
     size: Option<(u16, u16)>,
@@ -99,8 +99,10 @@ pub(crate) fn draw(options: &Options) -> Result<(), Failure> {
         return Err(Failure::Input(error.to_owned()));
     }
     let is_picture = matches!(options.format, Format::Svg | Format::Figure);
-    if !is_picture {
-        ignored::warn(&["--theme", "--size"], "this --format is text, which another program draws");
+    if !is_picture && (options.theme.is_some() || options.size.is_some()) {
+        let message =
+            "This --format is text, which another program draws. Remove --theme and --size";
+        return Err(Failure::Input(message.to_owned()));
     }
     let svg_file = Some(out_path).filter(|_| is_picture);
     let extension = svg_file.and_then(|path| Path::new(path).extension());
@@ -120,24 +122,25 @@ fn render(saved: &SavedRun, options: &Options) -> Result<String, String> {
     let mut sim = catalog::open(saved)?;
     let (target, end_us) = destination(saved, options.at_us);
     let view = options.view.unwrap_or_else(|| default_view(saved));
+    let theme = options.theme.unwrap_or(Theme::LIGHT);
     if view == View::Sequence {
         let export = Export {
             range: options.from_us.unwrap_or(0)..=end_us,
             format: options.format,
             filter: Filter::default(),
-            theme: options.theme,
+            theme,
             size: options.size.map(|(width, height)| (width.into(), height.into())),
         };
         return export.play_and_write(&mut sim, saved, target);
     }
     while matches!(sim.seek(target, STEPS).stop, StopReason::StepLimit | StopReason::Violation) {}
-    let default_size = if options.theme.scale == 1 { (960, 600) } else { (640, 400) };
+    let default_size = if theme.scale == 1 { (960, 600) } else { (640, 400) };
     let (width, height) = options.size.unwrap_or(default_size);
     if view == View::Strip {
         let strip = choose_strip(&mut sim, options.from_us)?;
-        let picture = strip::svg(&strip, width.into(), Density::Roomy, &options.theme);
+        let picture = strip::svg(&strip, width.into(), Density::Roomy, &theme);
         let notice = sim.scene(scene::Window::default()).notice;
-        return Ok(svg::with_notice(picture, "Strip", &notice, &options.theme));
+        return Ok(svg::with_notice(picture, "Strip", &notice, &theme));
     }
     let frame = sim.frame(scene::Window::default());
     if options.view == Some(View::Tree) && render::tree::panel(&frame.scene).is_none() {
@@ -145,13 +148,13 @@ fn render(saved: &SavedRun, options: &Options) -> Result<String, String> {
     }
     let is_table =
         |panel: &Panel| matches!(panel, Panel::Log(_) | Panel::Grid(_) | Panel::Chart(_));
-    if !frame.scene.panels.iter().any(is_table) {
-        ignored::warn(&["--logs"], "this run has no such table at that moment");
+    if options.logs && !frame.scene.panels.iter().any(is_table) {
+        return Err("This run has no table at that moment. Remove --logs".to_owned());
     }
     let arrange = if view == View::Tree { layout::tree::arrange } else { layout::arrange };
     let layout = arrange(&frame.scene, f64::from(width), f64::from(height));
     let paint = if options.logs { svg::paint_with_logs } else { svg::paint };
-    Ok(paint(&frame.scene, &layout, &options.theme))
+    Ok(paint(&frame.scene, &layout, &theme))
 }
 
 /// The strip of the outcome, if the run was shared at one, and otherwise all lanes.

@@ -18,27 +18,27 @@ use verify::fuzz::{Count, FuzzFailure, FuzzRun, Fuzzer, Report};
 
 use self::check::CheckOptions;
 use self::excused::ExcusedRuns;
-use self::fixed::{Caveats, FixedSettings};
+use self::fixed::{FixedSettings, explain_stall};
 use crate::base::Failure;
 use crate::input::node::{self, NodeOptions};
 use crate::input::{source, values};
 use crate::limits::batch::Jobs;
+use crate::output;
 use crate::output::progress::Progress;
-use crate::output::{self, ignored};
 
 const NO_LINK: &str = "The run is too long for a link.";
 
-/// The options that have no effect on a built-in system.
+/// The options that are only for a user's code.
 const FOR_CODE: [&str; 9] = [
-    "--workload",
-    "--problem",
-    "--exercise",
-    "--step",
-    "--crashes",
-    "--save",
-    "--console",
-    "--max-step-time",
-    "--max-time",
+    "node",
+    "workload",
+    "problem",
+    "exercise",
+    "step",
+    "extra_seeds_from",
+    "crashes",
+    "save",
+    "console",
 ];
 
 /// Check the invariants under random faults, for many seeds
@@ -57,7 +57,7 @@ const FOR_CODE: [&str; 9] = [
 pub(crate) struct Options {
     /// The system, such as raft
     #[arg(value_name = "SYSTEM", value_parser = read_system)]
-    #[arg(required_unless_present = "node", conflicts_with = "node")]
+    #[arg(required_unless_present = "node", conflicts_with_all = FOR_CODE)]
     system: Option<&'static SystemEntry>,
     /// Seeds from A up to, but not including, B [default: 0..1000, or 0..20000 with --bugs; with --node, those of each check]
     #[arg(long, value_name = "A..B", value_parser = values::seeds)]
@@ -69,7 +69,7 @@ pub(crate) struct Options {
     #[arg(long, alias = "flaws", conflicts_with = "node")]
     bugs: bool,
     /// Write the report of --bugs to this file
-    #[arg(long, value_name = "FILE", requires = "bugs")]
+    #[arg(long, value_name = "FILE", requires = "bugs", conflicts_with_all = ["bug", "node"])]
     pub(crate) write: Option<OsString>,
     #[command(flatten)]
     pub(crate) jobs: Jobs,
@@ -110,17 +110,14 @@ fn read_system(name: &str) -> Result<&'static SystemEntry, String> {
 /// Fuzzes the seeds and writes the result. Returns the exit status, which is 1 if an invariant was
 /// violated, or if `--bugs` did not find a bug.
 pub(crate) fn fuzz(options: &Options, out: &mut dyn Write) -> Result<u8, Failure> {
-    if !options.bugs {
-        ignored::warn(&["--write"], "it writes the report of --bugs");
-    }
     if let Some(main) = options.node.main_file() {
         return check::check(main, options, out);
     }
-    ignored::warn(&FOR_CODE, "it is for your own code, with --node in place of the system");
     let (entry, bug) = (options.system(), &options.bug);
     let unsupported = || Failure::Input(format!("Fuzzing is not supported for {}", entry.title));
     let fuzzer = entry.fuzz.ok_or_else(unsupported)?;
-    let fixed = FixedSettings::new(options);
+    let fixed = FixedSettings::new(options)?;
+    fixed.refuse_unused(&fuzzer, options.seeds().start)?;
     if options.bugs {
         return bugs::find_all(options, &fuzzer, &fixed, out).map(u8::from);
     }
@@ -128,7 +125,8 @@ pub(crate) fn fuzz(options: &Options, out: &mut dyn Write) -> Result<u8, Failure
     let bug = bug.map_err(Failure::Input)?.map(|bug| bug.name);
     let (mut report, mut violations) =
         (Report::new(fuzzer.coverage_goals, fuzzer.stall_causes), Vec::new());
-    let (mut excused, mut caveats) = (ExcusedRuns::default(), Caveats::default());
+    let mut excused = ExcusedRuns::default();
+    let mut stall = None;
     let seeds = options.seeds().end - options.seeds().start;
     let mut progress = Progress::new(Some(seeds));
     let status_line = |report: &Report, progress: &Progress| {
@@ -141,7 +139,7 @@ pub(crate) fn fuzz(options: &Options, out: &mut dyn Write) -> Result<u8, Failure
             Err(reason) => return ControlFlow::Break(Failure::Input(reason)),
         };
         report.add(&outcome);
-        caveats.add(&outcome, &fixed);
+        stall = stall.take().or_else(|| explain_stall(&outcome, &fixed));
         if options.json {
             excused.add_all(&outcome);
         } else {
@@ -163,7 +161,9 @@ pub(crate) fn fuzz(options: &Options, out: &mut dyn Write) -> Result<u8, Failure
     }
     progress.print(&status_line(&report, &progress));
     drop(progress);
-    caveats.warn();
+    if let Some(explanation) = stall {
+        output::print_warning("", &explanation);
+    }
     if options.json {
         let mut json = report_json(entry, &report, &violations, &excused);
         if !fixed.0.is_empty() {

@@ -2,13 +2,11 @@
 
 use std::io::Write;
 
-use catalog::decks::has_private_notes;
+use catalog::decks;
 use run_format::link;
 
 use crate::base::Failure;
 use crate::input::source::{Content, Input, Source};
-use crate::output::{self, ignored};
-use crate::reports::deck::NOTES_WARNING;
 
 /// Whether the link of a deck has its speaker notes.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -24,21 +22,13 @@ pub(crate) fn link(
     notes: Notes,
     out: &mut dyn Write,
 ) -> Result<(), Failure> {
-    let content = source.open_content()?;
-    let has_notes =
-        matches!(&content, Content::Input(Input::Deck(deck)) if has_private_notes(deck));
-    if !has_notes {
-        ignored::warn(&["--no-notes"], "this link holds no speaker notes");
-    }
-    let link = match content {
-        Content::Input(Input::Deck(deck)) if has_notes => {
-            if notes == Notes::Omit {
-                Input::Deck(deck.for_audience()).link()?
-            } else {
-                let link = Input::Deck(deck).link()?;
-                output::print_warning("", NOTES_WARNING);
-                link
-            }
+    let link = match source.open_content()? {
+        Content::Input(Input::Deck(deck)) => match notes {
+            Notes::Keep => Input::Deck(deck).link()?,
+            Notes::Omit => Input::Deck(decks::for_audience(&deck)).link()?,
+        },
+        Content::Input(Input::Runs(_)) | Content::StudentCopy(_) if notes == Notes::Keep => {
+            return Err(Failure::Input("Only a deck has speaker notes. Remove --notes".to_owned()));
         }
         Content::Input(input) => input.link()?,
         Content::StudentCopy(file) => {

@@ -18,7 +18,7 @@ use crate::base::Failure;
 use crate::input::{settings, source, values};
 use crate::limits::memory::MemoryLimit;
 use crate::limits::watchdog::MemoryGuard;
-use crate::output::{self, ignored, progress};
+use crate::output::{self, progress};
 use crate::reports::steps::write_steps;
 
 /// Check the invariants in every reachable state, within bounds
@@ -28,6 +28,8 @@ use crate::reports::steps::write_steps;
 ///
 /// The default bounds depend on the system and the bug; for Raft they allow one election and one log
 /// entry, without faults. The result states the bounds that were used.
+///
+/// The exit status is 2 if a limit on states, depth or memory ends the search without a violation.
 #[derive(Clone, clap::Args)]
 pub(crate) struct Options {
     /// The system, such as raft
@@ -97,13 +99,10 @@ impl Options {
         let checker = entry.model_check.ok_or_else(unsupported)?;
         let is_set = |key: &str| self.settings.iter().any(|setting| setting.key == key);
         if self.servers.is_some() && is_set("servers") {
-            ignored::warn_of("--set servers", "--servers chooses the size");
+            return Err(invalid("--servers chooses the size. Remove --set servers".to_owned()));
         }
         if self.bug.is_some() && is_set(run_format::BUG_KEY) {
-            output::print_warning(
-                "",
-                "--set replaces the bug of --bug, which only gives the bounds",
-            );
+            return Err(invalid("--bug chooses the bug. Remove --set bug".to_owned()));
         }
         self.settings
             .extend(self.servers.as_deref().map(|size| values::new_setting("servers", size)));
@@ -144,8 +143,8 @@ impl Options {
         };
         // Reports invalid settings before the check starts.
         (checker.start)(&run, &bounds).map_err(|error| invalid(error.to_string()))?;
-        settings::warn_if_unused(&run, &self.settings);
-        // `--set` can inject a bug too, or replace it.
+        settings::refuse_unused(&run, &self.settings)?;
+        // `--set` can inject a bug too.
         let bug = injected_bug(&run).and_then(|name| values::find_bug(entry, name).ok());
         Ok(ModelCheck { entry, bug, checker, run, bounds })
     }
@@ -163,6 +162,11 @@ impl Options {
         if !self.settings.is_empty() || self.bug.is_some() {
             return Err("--from takes its settings from the run, so it cannot be combined with \
                  --servers, --set or --bug"
+                .to_owned());
+        }
+        if start.script.iter().any(|action| !action.command().is_empty()) {
+            return Err("The --from run has a script, which a model check cannot play. Make its \
+                 steps by hand instead"
                 .to_owned());
         }
         Ok(injected_bug(start))
@@ -231,8 +235,11 @@ pub(crate) fn check(options: &Options, out: &mut dyn Write) -> Result<u8, Failur
     };
     let (ms, rate) = (progress_bar.elapsed().as_millis(), progress_bar.rate(progress.states));
     drop(progress_bar);
-    let status =
-        if stopped_at.is_some() { 2 } else { u8::from(explorer.counterexample().is_some()) };
+    let status = match progress.end {
+        Some(CheckOutcome::Complete) => 0,
+        Some(CheckOutcome::Violation) => 1,
+        Some(CheckOutcome::DepthLimit | CheckOutcome::StateLimit) | None => 2,
+    };
     if options.json {
         output::json(&result_json(model_check, &progress, &explorer), out)?;
         return Ok(status);
@@ -245,14 +252,14 @@ pub(crate) fn check(options: &Options, out: &mut dyn Write) -> Result<u8, Failur
             let expected = explorer.expected_violations();
             let none = if expected.is_some() { "no unexpected violation" } else { "no violation" };
             writeln!(out, "{}: {none} {}", entry.title, describe_extent(&progress, stopped_at))?;
+            if status == 2 {
+                writeln!(out, "No verdict, because the search is not complete.")?;
+            }
             if let Some(expected) = expected {
                 write_expected(entry, expected, out)?;
             }
         }
         Some(found) => write_counterexample(entry, *bug, found, out)?,
-    }
-    if !run.script.is_empty() {
-        writeln!(out, "The script of this run is ignored; only its settings apply.")?;
     }
     writeln!(out, "Bounds: {}.", describe_bounds(run, bounds))?;
     let CheckProgress { states, steps, depth, .. } = progress;

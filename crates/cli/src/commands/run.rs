@@ -3,13 +3,14 @@
 use std::ffi::{OsStr, OsString};
 use std::io::{self, Write};
 
+use catalog::verdict::RunVerdict;
 use catalog::{MetricSpread, Seeds};
 use playback::trace::{RunEnd, TraceError, TraceOptions};
 use playback::{OpensAt, Seek, Simulation, StopReason};
 use run_format::SavedRun;
 use run_format::deck::Deck;
 use system_api::{SystemEntry, Verdict};
-use view_model::{Warning, WarningKind};
+use view_model::{Frame, Warning, WarningKind};
 
 use crate::base::{BUILD, Failure, STEPS, is_dash};
 use crate::input::source::{self, Input, Source};
@@ -17,7 +18,7 @@ use crate::input::{node, values};
 use crate::limits::batch::Jobs;
 use crate::limits::memory::MemoryLimit;
 use crate::limits::watchdog::MemoryGuard;
-use crate::output::{self, create, ignored};
+use crate::output::{self, create};
 use crate::reports::code::{Console, source_at};
 use crate::reports::deck::DeckReport;
 use crate::reports::metrics::MetricsFormat;
@@ -43,8 +44,9 @@ pub(super) struct CommonOptions {
 /// and link. For a comparison it reports both runs and how they differ, but writes output files only
 /// for the first.
 ///
-/// A setting or an action that does not do what it seems to gets a warning. The exit status is 1 if a
-/// run with `expect` names an unknown node.
+/// A setting or an action that does not do what it seems to gets a warning. If a part of the script
+/// does not happen, the run has no verdict, and the exit status is 2. It is 1 if the violation that
+/// `expect` names does not happen.
 ///
 /// For a deck it plays every slide and lists its stops. The exit status is then 1 if a slide
 /// does not go as planned.
@@ -121,14 +123,7 @@ pub(crate) fn run(options: &Run, out: &mut dyn Write) -> Result<u8, Failure> {
     } else {
         run_text::write_all(&result, second.as_ref(), out)?;
     }
-    let all = || std::iter::once(&result).chain(&second);
-    if all().any(RunResult::has_no_verdict) {
-        return Ok(2);
-    }
-    if all().any(|it| it.has_violation() || it.fails_expectation()) {
-        return Ok(1);
-    }
-    Ok(if all().any(|it| it.stopped_at.is_some()) { 2 } else { 0 })
+    Ok(second.iter().map(RunResult::status).fold(result.status(), u8::max))
 }
 
 fn run_deck(
@@ -137,14 +132,18 @@ fn run_deck(
     options: &Run,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
-    let Run { common, seeds, trace, history, metrics, json, .. } = options;
+    let Run { common, seeds, trace, history, metrics, json, invariants, console } = options;
     let has_overrides = common.until_us.or(common.seed).is_some();
-    if has_overrides || seeds.is_some() || [trace, history, metrics].iter().any(|it| it.is_some()) {
-        let error = "A deck is played as it is written, and has no output files: only --json and --max-memory apply";
+    let has_files = [trace, history, metrics].iter().any(|it| it.is_some());
+    if has_overrides
+        || has_files
+        || seeds.is_some()
+        || *invariants
+        || *console != Console::default()
+    {
+        let error = "A deck is played as it is written, and has no output files: only --json and the limits apply. Choose one run with --slide";
         return Err(Failure::Input(error.to_owned()));
     }
-    let reason = "the report of a deck only lists its slides. Choose one with --slide";
-    ignored::warn(&["--invariants", "--console"], reason);
     let deck_report = DeckReport::play(deck)?;
     let of_cards = publish::card::warnings(deck);
     for message in &of_cards {
@@ -176,6 +175,7 @@ fn require_history(entry: &SystemEntry, saved: &SavedRun) -> Result<(), Failure>
 }
 
 fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
+    let written = saved.clone();
     let end = apply_overrides(&mut saved, &options.common);
     let format =
         options.metrics.as_deref().map(MetricsFormat::of).transpose().map_err(Failure::Input)?;
@@ -198,19 +198,18 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
     drop(guard);
     // The other seeds would exceed the limit too, and so would a replay.
     let seeds = options.seeds.filter(|_| stopped_at.is_none());
-    if stopped_at.is_some() {
-        ignored::warn(&["--seeds"], "the run has reached the memory limit");
-    }
     let replays = !options.json && stopped_at.is_none();
     let final_run = SavedRun { names: saved.names.clone(), ..sim.save(OpensAt::Playhead) };
     let until_us = sim.position().at_us;
     let end = stopped_at.and(final_run.position).map_or(end, RunEnd::SavedPosition);
+    let frame = sim.frame(scene::Window::default());
     let mut result = RunResult {
+        verdict: verdict(&sim, &written, &frame, stopped_at),
         title: saved.title.clone(),
         system: entry.title,
         seed: saved.seed,
         config: sim.setup().config().clone(),
-        frame: sim.frame(scene::Window::default()),
+        frame,
         lanes: sim.timeline().lanes(),
         summary: if stopped_at.is_none() { summary(&mut sim) } else { String::new() },
         alerts: sim.metrics().series().alerts,
@@ -245,11 +244,52 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
         out.finish()?;
     }
     if let Some(mut out) = history {
-        let replayed = playback::history::write(entry.system, &saved, end, &mut out)?;
-        assert_eq!(&replayed, digest, "a replay is deterministic");
+        write_history(entry, &saved, end, digest, &mut out)?;
         out.finish()?;
     }
     Ok(result)
+}
+
+fn write_history(
+    entry: &SystemEntry,
+    saved: &SavedRun,
+    end: RunEnd,
+    digest: &str,
+    out: &mut dyn Write,
+) -> Result<(), Failure> {
+    let history = playback::history::write(entry.system, saved, end, out)?;
+    assert_eq!(history.digest, digest, "a replay is deterministic");
+    for key in history.omitted_keys {
+        let message =
+            format!("The history leaves out “{key}”, because it cannot hold a write to that key");
+        output::print_warning("", &message);
+    }
+    Ok(())
+}
+
+/// `written` is the run before `--until` has moved its end.
+fn verdict(
+    sim: &Simulation,
+    written: &SavedRun,
+    frame: &Frame,
+    stopped_at: Option<MemoryLimit>,
+) -> RunVerdict {
+    let Some(violation) = &frame.violation else {
+        return match stopped_at {
+            Some(limit) => {
+                RunVerdict::NoVerdict(format!("The run reached the {limit} memory limit"))
+            }
+            None => RunVerdict::of(sim, written, frame),
+        };
+    };
+    // Code that needs something that Synod lacks has not failed, nor has code whose problem throws.
+    let played = sim.save(OpensAt::Playhead);
+    if played.program.is_some()
+        && catalog::user_node::ends_without_verdict(&played, frame.position.at_us)
+    {
+        return RunVerdict::NoVerdict(violation.evidence.as_str().trim_end_matches('.').to_owned());
+    }
+    RunVerdict::Violated
 }
 
 /// The warning for a run that starts from a state which cannot occur.

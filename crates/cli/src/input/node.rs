@@ -15,7 +15,6 @@ use system_api::Config;
 
 use crate::base::Failure;
 use crate::input::{settings, values};
-use crate::output::ignored;
 
 /// The section of the help for the options that concern code.
 pub(crate) const HEADING: &str = "Your node";
@@ -39,6 +38,7 @@ pub(crate) struct NodeOptions {
     exercise: Option<OsString>,
     /// The id or the number of a step of the exercise
     #[arg(long, value_name = "STEP", requires = "exercise", help_heading = HEADING)]
+    #[arg(conflicts_with_all = ["workload", "problem", "settings"])]
     step: Option<String>,
     /// A setting, such as servers=5; repeatable
     #[arg(long = "set", value_name = "KEY=VALUE", requires = "node", conflicts_with = "exercise")]
@@ -80,23 +80,19 @@ impl NodeOptions {
             None => self.new_run(program)?,
         };
         catalog::open(&run).map_err(Failure::Input)?;
-        self.warn_if_ignored(&run);
+        self.refuse_unused(&run)?;
         Ok(run)
     }
 
-    /// Warns of the options that have no effect on this run, which they have made.
-    pub(crate) fn warn_if_ignored(&self, run: &SavedRun) {
-        if self.exercise.is_none() {
-            ignored::warn(&["--step"], "only an --exercise has steps");
+    /// Refuses the options that have no effect on this run, which they have made.
+    pub(crate) fn refuse_unused(&self, run: &SavedRun) -> Result<(), Failure> {
+        let in_settings = self.settings.iter().filter(|set| set.key == WORKLOAD_KEY);
+        let mut workloads = in_settings.map(|set| set.value.as_str()).chain(self.workload);
+        if workloads.any(|name| !run.config.contains(&workload_setting(&name.to_lowercase()))) {
+            let message = "--workload or --problem chooses the workload. Remove --set workload";
+            return Err(Failure::Input(message.to_owned()));
         }
-        settings::warn_if_unused(run, &self.settings);
-        let is_chosen = |name: &str| run.config.contains(&workload_setting(&name.to_lowercase()));
-        if self.workload.is_some_and(|name| !is_chosen(name)) {
-            ignored::warn(&["--workload"], "--set names another workload");
-        }
-        if self.settings.iter().any(|set| set.key == WORKLOAD_KEY && !is_chosen(&set.value)) {
-            ignored::warn_of("--set workload", "--workload or --problem chooses the workload");
-        }
+        settings::refuse_unused(run, &self.settings)
     }
 
     fn new_run(&self, program: Program) -> Result<SavedRun, Failure> {

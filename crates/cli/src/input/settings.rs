@@ -1,22 +1,20 @@
-//! The settings of `--set`, and which of them a run does not use.
+//! Refuses a setting of `--set` that its run does not use.
 
 use run_format::{SavedRun, Setting};
 use system_api::Config;
 
-use crate::output::print_warning;
+use crate::base::Failure;
 
-/// A message for each of these settings that a valid run has, but does not use.
-pub(crate) fn unused(run: &SavedRun, settings: &[Setting]) -> Vec<String> {
+/// The run must be valid, and have these settings.
+pub(crate) fn refuse_unused(run: &SavedRun, settings: &[Setting]) -> Result<(), Failure> {
     if settings.is_empty() {
-        return Vec::new();
+        return Ok(());
     }
     let entry = catalog::find(&run.system).expect("the run is valid");
     let config = Config::read(entry.system, run).expect("the run is valid");
     let why_unused = |setting: &Setting| config.settings.why_unused(&setting.key.to_lowercase());
-    settings.iter().filter_map(why_unused).collect()
-}
-
-/// Prints those messages as warnings.
-pub(crate) fn warn_if_unused(run: &SavedRun, settings: &[Setting]) {
-    unused(run, settings).iter().for_each(|message| print_warning("", message));
+    match settings.iter().find_map(why_unused) {
+        Some(message) => Err(Failure::Input(message)),
+        None => Ok(()),
+    }
 }

@@ -15,7 +15,7 @@ use view_model::Warning;
 use crate::base::{Failure, is_dash};
 use crate::input::node::{self, NodeOptions};
 use crate::input::reading::{decoded, display_name, invalid, read_bytes, unreadable};
-use crate::output::{self, ignored, print_warning};
+use crate::output::{self, print_warning};
 
 /// The arguments that name a run: a run, a user's code, or a run whose code is replaced.
 #[derive(Clone, clap::Args)]
@@ -55,7 +55,7 @@ impl Source {
     /// Like [`open`]. The run of a slide has the stop of its link as its shared moment.
     pub(crate) fn open(&self) -> Result<SavedRun, Failure> {
         let is_replaced = self.node.main_file().is_some();
-        let part = self.part(if is_replaced { Part::LinkedSlide } else { Part::LinkedStop });
+        let part = self.part(if is_replaced { Part::LinkedSlide } else { Part::LinkedStop })?;
         let base = self.run.as_deref().map(|name| open_run(name, part)).transpose()?;
         match self.node.main_file() {
             Some(main) => self.node.run(main, base),
@@ -78,7 +78,7 @@ impl Source {
         } else {
             Part::Whole
         };
-        let (opened, divergence) = open_with_divergence(run, self.part(linked))?;
+        let (opened, divergence) = open_with_divergence(run, self.part(linked)?)?;
         if let Input::Runs(runs) = &opened {
             warn_without_code(&runs.0);
         }
@@ -123,10 +123,14 @@ impl Source {
     }
 
     /// The slide that `--slide` names, or else this part.
-    fn part<'a>(&'a self, otherwise: Part<'a>) -> Part<'a> {
+    fn part<'a>(&'a self, otherwise: Part<'a>) -> Result<Part<'a>, Failure> {
         match self.slide.as_deref() {
-            None | Some("") => otherwise,
-            Some(slide) => Part::Slide(slide),
+            None => Ok(otherwise),
+            Some("") if self.run.as_deref().is_some_and(may_name_a_slide) => Ok(otherwise),
+            Some("") => Err(Failure::Input(
+                "--slide needs the id of a slide, unless the run is the link of one".to_owned(),
+            )),
+            Some(slide) => Ok(Part::Slide(slide)),
         }
     }
 
@@ -135,6 +139,12 @@ impl Source {
         let mut inputs = self.run.clone().into_iter().chain(self.node.inputs());
         inputs.try_for_each(|input| output::check_distinct(&input, outputs))
     }
+}
+
+/// Standard input can be read only once, so it is not looked at here.
+fn may_name_a_slide(name: &OsStr) -> bool {
+    let is_deck = |text: &str| matches!(Link::parse_file(text).content, LinkContent::Deck(_));
+    is_dash(name) || load(name).is_ok_and(|(text, _)| is_deck(&text))
 }
 
 /// Reads a run from a name, a file or a link. The run is opened once, so that all its errors are
@@ -233,7 +243,6 @@ fn open_parsed(
     part: Part<'_>,
     prefix: &str,
 ) -> Result<(Input, Option<String>), Failure> {
-    link.warnings.iter().for_each(|warning| print_warning(prefix, warning));
     let opened = validate(&link.content, part, prefix)?;
     let divergence = Links::default().divergence(link);
     if let Some(message) = &divergence {
@@ -286,9 +295,6 @@ fn validate(content: &LinkContent, part: Part<'_>, prefix: &str) -> Result<Input
         Ok(saved)
     };
     let first = validate_run(first, prefix)?;
-    if !matches!(content, LinkContent::Deck(_)) {
-        ignored::warn(&["--slide"], "this is a run, and not a deck");
-    }
     let second = second.transpose().map_err(|error| failure(&error))?;
     let second =
         second.map(|saved| validate_run(saved, &format!("{prefix}Second run: "))).transpose()?;

@@ -65,11 +65,6 @@ thread_local! {
     };
 }
 
-/// Whether any thread has called the engine.
-pub(crate) fn has_run() -> bool {
-    !lock(&SLOTS).is_empty()
-}
-
 /// Executes a request.
 pub(crate) fn execute(request: &str) -> String {
     // A run that is dropped as its thread ends still frees its contexts.

@@ -76,7 +76,7 @@ pub(crate) fn source_json(source: &SourceLine) -> Value {
 }
 
 /// Whether a report shows what the code printed.
-#[derive(Clone, Copy, Default, clap::Args)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, clap::Args)]
 pub(crate) struct Console {
     /// Show what the code printed with console.log
     #[arg(long, help_heading = node::HEADING)]

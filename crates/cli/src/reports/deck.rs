@@ -12,9 +12,6 @@ use crate::base::Failure;
 use crate::input::source;
 use crate::output;
 
-pub(crate) const NOTES_WARNING: &str =
-    "The link includes the speaker notes. `synod link --no-notes` leaves them out";
-
 /// The results of playing a deck. A title card has no dry run.
 pub(crate) struct DeckReport<'a> {
     deck: &'a Deck,
@@ -70,13 +67,14 @@ impl<'a> DeckReport<'a> {
             }
         }
         writeln!(out, "\nSlides checked: {}. Failed: {}.", self.slides.len(), self.failed())?;
-        match source::deck_link(self.deck) {
-            Some(link) if decks::has_private_notes(self.deck) => {
-                writeln!(out, "\n{NOTES_WARNING}.\n\nLink\n  {link}")
-            }
+        match self.link() {
             Some(link) => writeln!(out, "\nLink\n  {link}"),
             None => writeln!(out, "\nThe deck is too long for a link. Share its file."),
         }
+    }
+
+    fn link(&self) -> Option<String> {
+        source::deck_link(&decks::for_audience(self.deck))
     }
 
     /// The report for `--json`.
@@ -99,7 +97,7 @@ impl<'a> DeckReport<'a> {
             "title": self.deck.title,
             "slides": slides,
             "failed": self.failed(),
-            "link": source::deck_link(self.deck),
+            "link": self.link(),
         })
     }
 }

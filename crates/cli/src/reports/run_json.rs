@@ -1,5 +1,6 @@
 //! The report of a run for `--json`.
 
+use catalog::verdict::RunVerdict;
 use serde_json::{Value, json};
 use view_model::{InvariantState, InvariantStatus, Transcript, ViolationReport};
 
@@ -22,6 +23,12 @@ fn run_json(result: &RunResult) -> Value {
         let spread = it.spread;
         json!({ "metric": it.label, "p10": spread.low, "median": spread.median, "p90": spread.high })
     });
+    let (verdict, reason) = match &result.verdict {
+        RunVerdict::Holds => ("holds", None),
+        RunVerdict::Violated => ("violated", None),
+        RunVerdict::Unexpected => ("not as expected", None),
+        RunVerdict::NoVerdict(reason) => ("no verdict", Some(reason)),
+    };
     json!({
         "title": result.title,
         "system": result.saved.system,
@@ -33,6 +40,8 @@ fn run_json(result: &RunResult) -> Value {
         "steps": frame.position.step,
         "digest": frame.position.digest,
         "complete": result.stopped_at.is_none(),
+        "verdict": verdict,
+        "no_verdict_because": reason,
         "diverges": frame.divergence,
         "invariants": frame.invariants.iter().map(invariant).collect::<Vec<_>>(),
         "violation": frame.violation.as_ref().map(|it| violation(it, result)),

@@ -1,6 +1,7 @@
 //! What the reports of a run are made from.
 
 use catalog::MetricSpread;
+use catalog::verdict::RunVerdict;
 use playback::Reply;
 use run_format::SavedRun;
 use view_model::{Alert, Frame, Lanes, SourceLine, Transcript, Warning};
@@ -19,6 +20,8 @@ pub(crate) struct RunResult {
     pub(crate) config: system_api::Config,
     /// The final state, as the page shows it.
     pub(crate) frame: Frame,
+    /// Whether it did what it was asked, and its invariants hold.
+    pub(crate) verdict: RunVerdict,
     /// What the service did for its users.
     pub(crate) lanes: Lanes,
     /// Its outcome in words. Empty if a limit has stopped the run.
@@ -50,20 +53,12 @@ pub(crate) struct RunResult {
 }
 
 impl RunResult {
-    /// True if an invariant was violated.
-    pub(crate) const fn has_violation(&self) -> bool {
-        self.frame.violation.is_some()
-    }
-
-    /// True if its code needs something that Synod lacks, or its problem has an error.
-    pub(crate) fn has_no_verdict(&self) -> bool {
-        self.has_violation()
-            && self.saved.program.is_some()
-            && catalog::user_node::ends_without_verdict(&self.saved, self.frame.position.at_us)
-    }
-
-    /// True if the run has an `expect`, but an unknown node kept part of its script from executing.
-    pub(crate) fn fails_expectation(&self) -> bool {
-        self.saved.expect.is_some() && self.warnings.iter().any(Warning::fails_expectation)
+    /// The exit status of `synod run`.
+    pub(crate) const fn status(&self) -> u8 {
+        match self.verdict {
+            RunVerdict::Holds => 0,
+            RunVerdict::Violated | RunVerdict::Unexpected => 1,
+            RunVerdict::NoVerdict(_) => 2,
+        }
     }
 }

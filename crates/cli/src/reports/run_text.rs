@@ -2,6 +2,7 @@
 
 use std::io::{self, Write};
 
+use catalog::verdict::{RunVerdict, missed_violation};
 use playback::Reply;
 use run_format::duration::show_us;
 use run_format::link::{self, Fit};
@@ -73,11 +74,14 @@ fn report(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
     if let Some(divergence) = &result.frame.divergence {
         writeln!(out, "{divergence}.")?;
     }
-    if result.fails_expectation() {
-        writeln!(
-            out,
-            "FAILED: the run has an `expect`, but a part of its script cannot take effect. See the warnings."
-        )?;
+    match &result.verdict {
+        RunVerdict::Holds => {}
+        RunVerdict::NoVerdict(reason) => writeln!(out, "No verdict. {reason}.")?,
+        RunVerdict::Violated | RunVerdict::Unexpected => {
+            if let Some(message) = missed_violation(&result.saved, &result.frame) {
+                writeln!(out, "FAILED: {message}.")?;
+            }
+        }
     }
     report_invariants(result, out)?;
     report_replies(&result.replies, out)?;
@@ -115,6 +119,9 @@ fn report_invariants(result: &RunResult, out: &mut dyn Write) -> io::Result<()> 
     }
     match (invariants.len() - listed.len(), listed.is_empty()) {
         (0, _) => {}
+        (_, true) if matches!(result.verdict, RunVerdict::NoVerdict(_)) => {
+            writeln!(out, "  None is violated in the part that was played.")?;
+        }
         (1, true) => writeln!(out, "  The only one holds; --invariants lists it.")?,
         (1, false) => writeln!(out, "  The other one holds; --invariants lists it.")?,
         (count, true) => writeln!(out, "  All {count} hold; --invariants lists them.")?,

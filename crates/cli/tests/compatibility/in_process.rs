@@ -7,12 +7,14 @@ use std::collections::BTreeSet;
 
 use catalog::decks::{Runs, seek_time};
 use catalog::links::{Link, LinkContent, Links};
+use catalog::user_node::ends_without_verdict;
+use catalog::verdict::RunVerdict;
 use playback::{Seek, Simulation};
 use run_format::deck::{self, Deck, Slide};
 use run_format::{SavedRun, pair};
 use scene::Window;
 use serde_json::{Value, json};
-use view_model::{Frame, Warning};
+use view_model::Frame;
 
 use super::{
     SHARED_4B165C9D, assert_equal_results, decks, expected, fixtures, is_uncorrected, scenarios,
@@ -76,16 +78,21 @@ fn play_to_end(run: &SavedRun) -> Simulation {
 
 /// The exit status that `synod run` has for a link or a file, and the last frame of each run.
 fn last_frames(source: &str) -> (u8, Vec<Frame>) {
-    let mut has_failed = false;
+    let mut status = 0;
     let mut frames = Vec::new();
     for run in linked_runs(source) {
         let sim = play_to_end(&run);
         let frame = sim.frame(Window::default());
-        let lacks_node = sim.setup().warnings().iter().any(Warning::fails_expectation);
-        has_failed |= frame.violation.is_some() || (run.expect.is_some() && lacks_node);
+        let at_us = frame.position.at_us;
+        status = status.max(match RunVerdict::of(&sim, &run, &frame) {
+            RunVerdict::Holds => 0,
+            RunVerdict::Violated if run.program.is_some() && ends_without_verdict(&run, at_us) => 2,
+            RunVerdict::Violated | RunVerdict::Unexpected => 1,
+            RunVerdict::NoVerdict(_) => 2,
+        });
         frames.push(frame);
     }
-    (u8::from(has_failed), frames)
+    (status, frames)
 }
 
 fn digests(frames: &[Frame]) -> Vec<&String> {

@@ -38,8 +38,8 @@ pub(crate) fn all() -> Vec<Golden> {
 /// The digest at the end of a run. A violated invariant does not stop the run.
 fn digest_at_end(link: &str) -> String {
     let output = synod(&["run", link], "");
-    assert!(output.status < 2, "a golden link opens: {}", output.stderr);
-    output.stdout.lines().find_map(|line| line.strip_prefix("Digest ")).unwrap().to_owned()
+    let digest = output.stdout.lines().find_map(|line| line.strip_prefix("Digest "));
+    digest.unwrap_or_else(|| panic!("a golden link opens: {}", output.stderr)).to_owned()
 }
 
 #[test]

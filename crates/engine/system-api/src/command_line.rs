@@ -64,18 +64,13 @@ pub trait CommandLine {
         false
     }
     /// What takes the place of a value that this command seems to ask for, as a clause: `asks for a
-    /// TTL of 1s, but the servers grant 2s`. `text` is the action as it was written.
-    fn changed_value(&self, _: &Config, _command: &Message, _text: &str) -> Option<String> {
+    /// TTL of 1s, but the servers grant 2s`.
+    fn changed_value(&self, _: &Config, _command: &Message) -> Option<String> {
         None
     }
     /// Why the node cannot run this command in its current state. A script waits until it can.
     /// The answer may depend only on that node, since it is asked again only after its steps.
     fn wait_reason(&self, _: &World<Cluster>, _: NodeId, _command: &Message) -> Option<String> {
         None
-    }
-    /// Validates a command that the user has just typed. It can reject obsolete syntax, which
-    /// [`Self::parse`] must still accept from older saved runs.
-    fn validate_user_input(&self, _text: &str) -> Result<(), String> {
-        Ok(())
     }
 }

@@ -22,6 +22,9 @@ use crate::{
 /// A system, with its type erased.
 pub type SystemRef = &'static dyn Description;
 
+/// Tells whether a key of a history is one of some keys.
+pub type KeyFilter = Box<dyn Fn(&str) -> bool>;
+
 /// What the engine must know to check and measure a system. The same type also implements
 /// [`Protocol`](super::Protocol) and [`Presentation`]. Only four methods have no default.
 ///
@@ -186,6 +189,10 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
     }
     /// The invocation or completion in a key-value client's output, for the linearizability check.
     fn history_event(&self, _output: &Message) -> Option<HistoryEvent> {
+        None
+    }
+    /// If this output begins a write that has no [`Self::history_event`], which keys it may change.
+    fn unrecorded_write(&self, _output: &Message) -> Option<KeyFilter> {
         None
     }
     /// Those of [`Texts::counters`] that exist with these settings.

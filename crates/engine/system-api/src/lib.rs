@@ -93,7 +93,7 @@ pub use button::{Button, FirstAction};
 pub use cluster::{Cluster, Config, Observed};
 pub use command_line::CommandLine;
 pub use data::{Data, Datum, FieldOrder, TraceData};
-pub use description::{Description, LeaderElection, ReplicatedLog, SystemRef};
+pub use description::{Description, KeyFilter, LeaderElection, ReplicatedLog, SystemRef};
 pub use diagnosis::{Quorum, can_deliver, diagnose_election, outage, round_trip_us};
 pub use drift::{BOUNDED_DRIFT, ExcessDrift};
 pub use electorate::Electorate;

@@ -201,6 +201,11 @@ pub fn has_private_notes(deck: &Deck) -> bool {
     deck.slides.iter().any(|slide| !slide.notes.is_empty()) && name(deck).is_none()
 }
 
+/// The deck whose link an audience gets. A built-in one stays whole, so that its link is its name.
+pub fn for_audience(deck: &Deck) -> Deck {
+    if has_private_notes(deck) { deck.clone().for_audience() } else { deck.clone() }
+}
+
 /// Checks that a deck has slides, and that each of them opens, with every value of its slider.
 pub fn check(deck: &Deck) -> Result<(), String> {
     if deck.slides.is_empty() {

@@ -24,6 +24,7 @@ pub mod slide_checks;
 mod systems;
 mod true_captions;
 pub mod user_node;
+pub mod verdict;
 mod with_rule;
 
 pub use config_file::ReadError;
@@ -38,7 +39,7 @@ pub use seeds::{MetricSpread, Seeds, SeedsRequest};
 pub use settings::{change_setting, remove_bug, size_key};
 use system_api::{Scenario, SystemEntry};
 pub use systems::{DEFAULT_SYSTEM, LISTINGS, Listing, SYSTEMS, loaded_systems};
-pub use true_captions::keep_true_captions;
+pub use true_captions::{keep_true_captions, stop_at_violation};
 use view_model::Metrics;
 pub use with_rule::{acting_rule, removed_bug, with_rule};
 

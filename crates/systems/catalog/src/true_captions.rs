@@ -3,7 +3,7 @@
 
 use playback::OpensAt;
 use run_format::solution::reveal_point;
-use run_format::{Action, Presentation, SavedRun};
+use run_format::{Action, Presentation, SavedRun, Trigger};
 use scene::Window;
 
 use crate::decks::seek_time;
@@ -55,6 +55,32 @@ pub fn keep_true_captions(written: &SavedRun, changed: &mut SavedRun) -> bool {
     changed.questions.clear();
     changed.expect = None;
     true
+}
+
+/// Gives a story a stop at its violation, if that comes after its last stop. Without one, it would
+/// end on invariants that hold.
+pub fn stop_at_violation(run: &mut SavedRun) {
+    let silent_stop =
+        |at_us| Action { scripted_stop: true, ..Action::new(Trigger::At(at_us), "", "") };
+    // That of an earlier bug is no longer true.
+    run.script.pop_if(|last| last.at_us().is_some_and(|at_us| *last == silent_stop(at_us)));
+    let Ok(mut whole) = played(run) else { return };
+    let frame = whole.frame(Window::default());
+    let Some(violation) = &frame.violation else { return };
+    let is_later = |status: &_| done_us(status).is_some_and(|at_us| violation.at_us <= at_us);
+    if frame.script.iter().any(|status| status.scripted_stop && is_later(status)) {
+        return;
+    }
+    // Opening a run gives each command an action of its own, as the statuses have it.
+    run.script = whole.save(OpensAt::Start).script;
+    // A new action between two others could delay the second, so an existing one is used if possible.
+    if let Some(next) = frame.script.iter().position(is_later) {
+        run.script[next].scripted_stop = true;
+    } else {
+        // What never happens would hold up the stop, which comes after the steps of its instant.
+        run.script.truncate(frame.script.iter().take_while(|it| done_us(it).is_some()).count());
+        run.script.push(silent_stop(violation.at_us + 1));
+    }
 }
 
 fn has_words(action: &Action) -> bool {

@@ -38,15 +38,16 @@ impl Warning {
         Self { message: format!("{location}: {}", self.message), ..self }
     }
 
-    /// Whether a run with this warning does not test what its `expect` claims.
-    pub fn fails_expectation(&self) -> bool {
+    /// Whether a run with this warning does not test what its script says, and so has no verdict.
+    pub fn withholds_verdict(&self) -> bool {
         match self.kind {
-            WarningKind::UnknownNode | WarningKind::RefusedAction => true,
+            WarningKind::UnknownNode
+            | WarningKind::RefusedAction
+            | WarningKind::ImpossibleCondition => true,
             WarningKind::UnusedSetting
             | WarningKind::ChangedValue
             | WarningKind::ImpossibleState
-            | WarningKind::CutOffClients
-            | WarningKind::ImpossibleCondition => false,
+            | WarningKind::CutOffClients => false,
         }
     }
 }

@@ -10,7 +10,7 @@ use serde_json::json;
 use verify::fuzz::{FuzzFailure, FuzzRun, Fuzzer};
 use view_model::Bug;
 
-use super::fixed::{Caveats, FixedSettings};
+use super::fixed::FixedSettings;
 use super::{Options, violation_json};
 use crate::base::Failure;
 use crate::input::source;
@@ -46,10 +46,10 @@ pub(crate) fn find_all(
     out: &mut dyn Write,
 ) -> Result<bool, Failure> {
     let mut progress = Progress::new(None);
-    let (mut results, mut caveats) = (Vec::new(), Caveats::default());
+    let mut results = Vec::new();
     let is_reachable = |bug: &&Bug| !fuzzer.unreachable_bugs.contains(&bug.name);
     for bug in options.system().bugs.iter().filter(is_reachable) {
-        let outcome = first_violation(options, fuzzer, bug, fixed, &mut caveats, &mut progress)?;
+        let outcome = first_violation(options, fuzzer, bug, fixed, &mut progress)?;
         let finding = outcome.map(|outcome| shrink(fuzzer, bug, &outcome));
         progress.print(&match &finding {
             Some(it) => format!("{}: seed {}, {}", bug.name, it.seed, it.violation.invariant),
@@ -58,7 +58,6 @@ pub(crate) fn find_all(
         results.push(BugResult { bug, finding });
     }
     drop(progress);
-    caveats.warn();
     let report = report(options, fuzzer, fixed, &results);
     match &options.write {
         Some(path) => output::write(path, &report)?,
@@ -80,12 +79,10 @@ fn first_violation(
     fuzzer: &Fuzzer,
     bug: &Bug,
     fixed: &FixedSettings,
-    caveats: &mut Caveats,
     progress: &mut Progress,
 ) -> Result<Option<FuzzRun>, Failure> {
     let consume = |result: Result<FuzzRun, String>| {
         let Ok(outcome) = &result else { return ControlFlow::Break(result) };
-        caveats.add(outcome, fixed);
         progress.set(outcome.seed, format!("{}: trying seed {}", bug.name, outcome.seed));
         let is_match =
             outcome.failure.as_ref().is_some_and(|it| bug.violates.contains(&it.invariant));

@@ -13,13 +13,13 @@ use serde_json::{Value, json};
 use view_model::{SourceLine, Transcript};
 
 use crate::base::{Failure, is_dash};
-use crate::input::node::seeds::{Seeds, request, warn_if_ignored};
+use crate::input::node::seeds::{Seeds, request};
 use crate::input::node::{HEADING, files, title};
 use crate::input::source;
 use crate::limits::batch::Jobs;
 use crate::limits::code_time;
 use crate::output::progress::Progress;
-use crate::output::{self, ignored, write_columns};
+use crate::output::{self, write_columns};
 use crate::reports::code::{Console, source_at, source_json, status_name, write_cause};
 use crate::reports::run_json;
 
@@ -31,10 +31,10 @@ const CHUNK: u32 = 4;
 pub(crate) struct CheckOptions {
     /// After its own seeds, give each random check and the search as many again, from this one on
     #[arg(long, value_name = "NUMBER", requires = "node", help_heading = HEADING)]
-    #[arg(conflicts_with_all = ["seeds", "system"])]
+    #[arg(conflicts_with = "seeds")]
     extra_seeds_from: Option<u64>,
-    /// Also crash and restart a program written for Maelstrom, which has no disk
-    #[arg(long, requires = "node", help_heading = HEADING)]
+    /// Also crash and restart a program written for Maelstrom, which has no disk. An exercise has the same checks for every program
+    #[arg(long, requires = "node", conflicts_with = "exercise", help_heading = HEADING)]
     crashes: bool,
     /// Write the run of the first failure as a scenario file
     #[arg(long, value_name = "OUT.toml", requires = "node", help_heading = HEADING)]
@@ -57,15 +57,17 @@ pub(crate) fn check(
     inputs.iter().try_for_each(|input| output::check_distinct(input, &[("--save", save)]))?;
     let step = options.node.step()?;
     let program = files::read_to_check(main).map_err(Failure::Input)?;
-    let crashes = if options.check.crashes { Crashes::Always } else { Crashes::Default };
     let seeds = Seeds::new(options.seeds.as_ref(), options.check.extra_seeds_from);
     // Without an exercise, nobody has said how many runs a pass takes.
     if !step.key.is_empty() {
         seeds.warn_if_fewer(std::slice::from_ref(&step));
     }
-    options.node.warn_if_ignored(&step.run);
-    warn_if_ignored(std::slice::from_ref(&step));
-    let request = request(&step, &program, seeds, crashes);
+    options.node.refuse_unused(&step.run)?;
+    seeds.require_random_check(std::slice::from_ref(&step))?;
+    let mut request = request(&step, &program, seeds);
+    if options.check.crashes {
+        request.options.crashes = Crashes::Always;
+    }
     let report = play(Checker::new(request).map_err(Failure::Input)?, options.jobs);
     let checks: Vec<Checked<'_>> =
         (0..report.checks.len()).map(|index| Checked::new(&report, index)).collect();
@@ -78,9 +80,6 @@ pub(crate) fn check(
             let StepVerdict::NoVerdict(reason) = verdict else { return Ok(()) };
             writeln!(out, "No verdict. {reason}")
         })?;
-    }
-    if report.first_failure().is_none() {
-        ignored::warn(&["--save", "--console"], "it is for the first failure, and no check failed");
     }
     if let Some((path, (_, failure))) = save.zip(report.first_failure()) {
         output::write(path, &file::write(&failure.run))?;

@@ -1,23 +1,22 @@
 //! `synod fuzz SYSTEM --set`: the settings that every run has in place of random ones.
 
-use std::collections::BTreeMap;
 use std::fmt;
 
 use run_format::alias::standard_key;
 use run_format::normalize::setting_value;
 use run_format::{BUG_KEY, Setting};
 use serde_json::Value;
-use verify::fuzz::{FuzzRun, PROGRESS};
+use verify::fuzz::{FuzzRun, Fuzzer, PROGRESS};
 
 use super::Options;
+use crate::base::Failure;
 use crate::input::settings;
-use crate::output::{ignored, print_warning};
 
 /// The settings, with the keys and values that a run stores.
 pub(super) struct FixedSettings(pub(super) Vec<Setting>);
 
 impl FixedSettings {
-    pub(super) fn new(options: &Options) -> Self {
+    pub(super) fn new(options: &Options) -> Result<Self, Failure> {
         let mut settings: Vec<Setting> = Vec::new();
         for Setting { key, value } in options.node.settings() {
             let mut key = key.to_lowercase();
@@ -25,13 +24,23 @@ impl FixedSettings {
                 key = catalog::size_key(options.system());
             }
             if key == BUG_KEY && (options.bugs || options.bug.is_some()) {
-                ignored::warn_of("--set bug", "--bug or --bugs chooses the bug");
-                continue;
+                let message = "--bug or --bugs chooses the bug. Remove --set bug";
+                return Err(Failure::Input(message.to_owned()));
             }
             settings.retain(|earlier| earlier.key != key);
             settings.push(Setting { value: setting_value(&key, value), key });
         }
-        Self(settings)
+        Ok(Self(settings))
+    }
+
+    /// Refuses a setting that the others leave without effect. The fuzzer draws its own settings to
+    /// suit the fixed ones, so the first run speaks for all.
+    pub(super) fn refuse_unused(&self, fuzzer: &Fuzzer, seed: u64) -> Result<(), Failure> {
+        if self.0.is_empty() {
+            return Ok(());
+        }
+        let first = (fuzzer.run_with)(seed, None, &self.0).map_err(Failure::Input)?;
+        settings::refuse_unused(&first.run, &self.0)
     }
 
     pub(super) fn json(&self) -> Value {
@@ -50,38 +59,14 @@ impl fmt::Display for FixedSettings {
     }
 }
 
-/// What the fixed settings meant for the runs, beyond their verdicts.
-#[derive(Default)]
-pub(super) struct Caveats {
-    runs: u64,
-    /// For each message about a setting without effect, the number of runs that have it.
-    unused: BTreeMap<String, u64>,
-    has_stalled: bool,
-}
-
-impl Caveats {
-    pub(super) fn add(&mut self, outcome: &FuzzRun, fixed: &FixedSettings) {
-        if fixed.0.is_empty() {
-            return;
-        }
-        self.runs += 1;
-        for message in settings::unused(&outcome.run, &fixed.0) {
-            *self.unused.entry(message).or_default() += 1;
-        }
-        self.has_stalled |=
-            outcome.failure.as_ref().is_some_and(|failure| failure.invariant == PROGRESS);
+/// A stall may be what the user's settings call for.
+pub(super) fn explain_stall(outcome: &FuzzRun, fixed: &FixedSettings) -> Option<String> {
+    let has_stalled = outcome.failure.as_ref().is_some_and(|failure| failure.invariant == PROGRESS);
+    if !has_stalled || fixed.0.is_empty() {
+        return None;
     }
-
-    pub(super) fn warn(&self) {
-        for (message, runs) in &self.unused {
-            print_warning(&format!("In {runs} of {} runs: ", self.runs), message);
-        }
-        if self.has_stalled {
-            let message = format!(
-                "“{PROGRESS}” expects that clients send requests, and that any healthy majority \
-                 answers them within a few timeouts. If your settings prevent that, a stall is no bug"
-            );
-            print_warning("", &message);
-        }
-    }
+    Some(format!(
+        "“{PROGRESS}” expects that clients send requests, and that any healthy majority answers \
+         them within a few timeouts. If your settings prevent that, a stall is no bug"
+    ))
 }

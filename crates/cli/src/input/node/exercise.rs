@@ -11,11 +11,28 @@ use run_format::{FileError, link, text};
 
 use super::files::Folder;
 use crate::input::reading;
+use crate::output::print_warning;
 
 /// Like [`open`], for a command that takes only one step.
 pub(crate) fn step(name: &OsStr, step: Option<&str>) -> Result<Step, String> {
     let (exercise, steps) = open(name, step)?;
-    match &steps[..] {
+    only_step(&exercise, &steps)
+}
+
+/// The step as students get it, whose starter gives no solution away. A built-in exercise shows its
+/// solutions anyway.
+pub(crate) fn step_for_students(name: &OsStr, step: Option<&str>) -> Result<Step, String> {
+    let (mut exercise, mut steps) = open(name, step)?;
+    if is_own(name) {
+        let notices = exercise.withhold_solutions()?;
+        notices.iter().for_each(|notice| print_warning("", notice));
+        (exercise, steps) = with_steps(exercise, step)?;
+    }
+    only_step(&exercise, &steps)
+}
+
+fn only_step(exercise: &Exercise, steps: &[Step]) -> Result<Step, String> {
+    match steps {
         [only] => Ok(only.clone()),
         steps => {
             let ids = steps.iter().map(|it| it.id.as_str()).collect::<Vec<_>>().join(", ");
@@ -54,7 +71,7 @@ pub(super) fn is_own(name: &OsStr) -> bool {
 }
 
 /// The copy for students of the exercise with this text, which may be that of a file.
-pub(crate) fn student_copy(text: &str, path: Option<&Path>) -> Result<StudentCopy, FileError> {
+pub(crate) fn student_copy(text: &str, path: Option<&Path>) -> Result<StudentCopy, String> {
     StudentCopy::of(text, &|name| file_beside(path, name))
 }
 

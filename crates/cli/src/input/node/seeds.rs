@@ -2,10 +2,11 @@
 
 use std::ops::Range;
 
-use exercises::{Check, CheckKind, CheckRequest, Crashes, FaultClass, Options, Step};
+use exercises::{CheckRequest, Options, Step};
 use run_format::Program;
 
-use crate::output::{self, ignored};
+use crate::base::Failure;
+use crate::output;
 
 /// The seeds of the random groups and the search.
 #[derive(Clone, Copy)]
@@ -50,35 +51,26 @@ impl Seeds {
             output::print_warning("", &message);
         }
     }
-}
 
-/// Warns of the options that no check of these steps uses.
-pub(crate) fn warn_if_ignored(steps: &[Step]) {
-    let checks = || steps.iter().flat_map(|step| &step.checks);
-    if checks().all(|check| check.seeds().is_none()) {
-        ignored::warn(&["--seeds", "--extra-seeds-from"], "no check of this exercise is random");
-    }
-    let spares_maelstrom = |check: &Check| match &check.kind {
-        CheckKind::Search { faults, .. } if faults.contains(&FaultClass::Crashes) => true,
-        CheckKind::Search { .. } | CheckKind::Random { .. } | CheckKind::Schedule(_) => {
-            check.is_opt_in
+    /// Refuses a choice of seeds that no check of these steps would use.
+    pub(crate) fn require_random_check(self, steps: &[Step]) -> Result<(), Failure> {
+        if matches!(self, Self::Own { extra_from: None }) || has_random_check(steps) {
+            return Ok(());
         }
-    };
-    if !checks().any(spares_maelstrom) {
-        ignored::warn(&["--crashes"], "this exercise decides which of its checks have crashes");
+        let message = "No check of this exercise is random. Remove --seeds and --extra-seeds-from";
+        Err(Failure::Input(message.to_owned()))
     }
 }
 
-/// The checks of a step, with the seeds and the crashes that the user has chosen.
-pub(crate) fn request(
-    step: &Step,
-    program: &Program,
-    seeds: Seeds,
-    crashes: Crashes,
-) -> CheckRequest {
+/// Whether any check of these steps has seeds.
+pub(crate) fn has_random_check(steps: &[Step]) -> bool {
+    steps.iter().flat_map(|step| &step.checks).any(|check| check.seeds().is_some())
+}
+
+/// The checks of a step, with the seeds that the user has chosen.
+pub(crate) fn request(step: &Step, program: &Program, seeds: Seeds) -> CheckRequest {
     let program = Program { step: step.key.clone(), ..program.clone() };
     let mut request = CheckRequest::new(step, &program);
     seeds.apply(&mut request.options);
-    request.options.crashes = crashes;
     request
 }

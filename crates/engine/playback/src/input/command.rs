@@ -3,7 +3,7 @@
 use protocol::Micros;
 use run_format::check::{ACTIONS_MAX, validate_intervention};
 use sim::{Choice, Step, World};
-use system_api::{Cluster, Config, Node, command_text, plain_choice, read_commands};
+use system_api::{Cluster, Node, command_text, plain_choice, read_commands};
 use verify::{ActionError, Run, SystemUnderTest};
 
 use crate::input::error::Refused;
@@ -45,11 +45,6 @@ impl Command {
     /// Parses one plain command, if it is possible at this time and a link can hold it.
     fn read(world: &World<Cluster>, at: Micros, line: &str) -> Result<Self, String> {
         let choice = plain_choice(world, line).map_err(ActionError::into_reason)?;
-        let Config { roster, system, .. } = world.config();
-        let (name, arguments) = line.split_once(' ').unwrap_or((line, ""));
-        if let Some(command_line) = system.command_line().filter(|_| roster.node(name).is_some()) {
-            command_line.validate_user_input(arguments)?;
-        }
         world.check_at(at, &choice).map_err(|error| error.to_string())?;
         let text = command_text(world.config(), &choice);
         validate_intervention(&text).map_err(|error| format!("The command {error}"))?;

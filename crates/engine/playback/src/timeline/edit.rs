@@ -17,6 +17,11 @@ use crate::input::open;
 use crate::observe::replay::{Moment, Unobserved};
 
 impl Timeline {
+    /// The number of interventions, including those after the playhead.
+    pub fn intervention_count(&self) -> usize {
+        self.script().interventions.len()
+    }
+
     /// Runs a command at the playhead. If that is in the past, the rest is kept as a branch.
     /// If the script is suspended already, `suspension` only decides which stops still come.
     pub(crate) fn intervene(&mut self, command: Command, suspension: Option<Suspension>) {

@@ -1,10 +1,12 @@
 //! Writes and reads client histories as JSON lines, one for each invocation and completion.
 //! `docs/reference/history.md` documents every field.
 
+use std::collections::BTreeSet;
 use std::io::Write;
 
 use run_format::SavedRun;
 use serde::Serialize;
+use sim::Event;
 use system_api::{Cluster, SystemRef};
 use verify::linearizability::{
     Call, Completion, HasHistory, HistoryRecorder, Model, Operation, Value,
@@ -17,25 +19,46 @@ mod read;
 
 pub use read::{HistoryError, ParsedHistory, Reader, read};
 
-/// Plays a run, writes the history of its clients, and returns the run's digest.
+/// What is known of a history that has been written.
+pub struct Written {
+    /// The digest of its run.
+    pub digest: String,
+    /// The keys that it leaves out. Without all writes to a key, its reads would seem wrong.
+    pub omitted_keys: BTreeSet<String>,
+}
+
+/// Plays a run, and writes the history of its clients.
 pub fn write(
     system: SystemRef,
     saved: &SavedRun,
     end: RunEnd,
     out: &mut dyn Write,
-) -> Result<String, TraceError> {
+) -> Result<Written, TraceError> {
     let mut replay = open(system, saved, end)?;
     let mut recorder = HistoryRecorder::new::<Cluster>(replay.world().config());
+    let mut unrecorded = Vec::new();
     while !end.is_reached(replay.world()) && replay.step().is_some() {
         recorder.observe::<Cluster>(replay.world(), replay.events());
+        for event in replay.events() {
+            if let Event::Output { output, .. } = event {
+                unrecorded.extend(system.unrecorded_write(output));
+            }
+        }
     }
+    let mut omitted_keys = BTreeSet::new();
     for (call, completion) in recorder.history().events() {
+        if let Value::Text(key) = &call.key.0
+            && unrecorded.iter().any(|may_change| may_change(key))
+        {
+            omitted_keys.insert(key.clone());
+            continue;
+        }
         serde_json::to_writer(&mut *out, &line(Cluster::MODEL, call, completion))
             .map_err(std::io::Error::from)?;
         out.write_all(b"\n")?;
     }
     out.flush()?;
-    Ok(format!("{:016x}", replay.world().digest().value()))
+    Ok(Written { digest: format!("{:016x}", replay.world().digest().value()), omitted_keys })
 }
 
 /// A line as it is written, its fields in this order.

@@ -3,11 +3,12 @@
 
 use playback::{AtStops, NextStop, Pace, PairedRun, Seek, Simulation, StopReason};
 use run_format::duration::show_us;
-use run_format::{Action, Expect, Focus, SavedRun, Trigger};
+use run_format::{Expect, Focus, SavedRun};
 use scene::Window;
-use view_model::{ActionStatus, Frame, InvariantState, Warning};
+use view_model::{ActionStatus, Frame, InvariantState};
 
 use super::Runs;
+use crate::verdict;
 
 const FRAME_MS: u32 = 50;
 /// A step that plays for longer than this is finished by seeking.
@@ -150,35 +151,12 @@ fn check_to_end(sim: &mut Simulation, run: &SavedRun) -> Vec<String> {
     let end_us = run.length_us().max(sim.position().at_us);
     seek_time(sim, end_us);
     let frame = sim.frame(Window::default());
-    // What follows a task happens only if the audience solves it.
-    let required = run.script.iter().position(Action::is_task).map_or(usize::MAX, |at| at + 1);
-    let script = frame.script.iter().zip(&run.script).take(required);
-    let script_problems = script.filter_map(|(status, action)| {
-        let (trigger, end) = (&status.trigger, show_us(end_us));
-        match (&status.state, &action.trigger) {
-            (ActionStatus::Done(_) | ActionStatus::Suspended, _) => None,
-            (ActionStatus::Refused(error), _) => Some(format!("The action {trigger} is refused: {error}")),
-            (ActionStatus::Pending, Trigger::At(_)) => Some(format!(
-                "The action {trigger} comes after the end of the run at {end}. Set `until` to a later time"
-            )),
-            (ActionStatus::Pending | ActionStatus::Waiting(_), _) => Some(format!(
-                "The action {trigger} does not happen before the run ends at {end}. If it needs more time, set `until`"
-            )),
-        }
-    });
+    let mut problems = verdict::omissions(sim, run, &frame);
+    problems.extend(verdict::missed_violation(run, &frame));
     let violated = frame.invariants.iter().filter(|it| it.state == InvariantState::Violated);
     let violated: Vec<&str> = violated.map(|it| it.name.as_str()).collect();
-    let verdict = match &run.expect {
-        Some(Expect::Violates(name)) => (!violated.iter().any(|it| it.eq_ignore_ascii_case(name)))
-            .then(|| format!("Expected a violation of {name}, but it holds")),
-        Some(Expect::Holds) | None => {
-            (!violated.is_empty()).then(|| format!("Invariant violated: {}", violated.join(", ")))
-        }
-    };
-    let mut problems: Vec<String> = script_problems.chain(verdict).collect();
-    if problems.is_empty() && run.expect.is_some() {
-        let unknown = sim.setup().warnings().into_iter().filter(Warning::fails_expectation);
-        problems.extend(unknown.map(|warning| warning.message));
+    if !violated.is_empty() && !matches!(run.expect, Some(Expect::Violates(_))) {
+        problems.push(format!("Invariant violated: {}", violated.join(", ")));
     }
     problems
 }

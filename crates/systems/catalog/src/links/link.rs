@@ -6,7 +6,8 @@
 use playback::OpensAt;
 use run_format::deck::link::parameter;
 use run_format::deck::{self, Deck};
-use run_format::{SavedRun, has_system_field, is_link, link, normalize, pair};
+use run_format::file::DoubtfulState;
+use run_format::{FileError, SavedRun, has_system_field, is_link, link, normalize, pair};
 
 use super::{Changes, LinkOptions};
 use crate::decks::{self, Place, Runs};
@@ -29,8 +30,6 @@ pub struct Link {
     pub form: Form,
     /// How its runs are shown. A file has the defaults.
     pub options: LinkOptions,
-    /// A message for each part of a file that can mean two things.
-    pub warnings: Vec<String>,
     /// The hexadecimal digits of its `&digest=`.
     pub(super) digests: Option<String>,
 }
@@ -157,11 +156,11 @@ impl Link {
     }
 
     fn new(content: LinkContent, form: Form, text: &str) -> Self {
-        let (options, warnings) = match form {
-            Form::Link => (LinkOptions::parse(text), Vec::new()),
-            Form::File => (LinkOptions::default(), run_format::file::warnings(text)),
+        let options = match form {
+            Form::Link => LinkOptions::parse(text),
+            Form::File => LinkOptions::default(),
         };
-        Self { content, form, options, warnings, digests: super::recorded_digits(text) }
+        Self { content, form, options, digests: super::recorded_digits(text) }
     }
 
     /// Whether the fragment or the query of an address is meant as a link, and not as an anchor.
@@ -169,6 +168,12 @@ impl Link {
         let keys = ["s=", "d=1.", "deck=", "scenario=", "play=", EXERCISE_PARAMETER];
         is_link_to_editor(part)
             || part.split(['#', '?', '&']).any(|it| keys.iter().any(|key| it.starts_with(key)))
+    }
+
+    /// The deck that it holds in full, if any.
+    pub fn held_deck_mut(&mut self) -> Option<&mut Deck> {
+        let LinkContent::Deck(linked) = &mut self.content else { return None };
+        if let Ok(DeckSource::Held(deck)) = &mut linked.source { Some(deck) } else { None }
     }
 
     /// Completes a [`LinkContent::StoredDeck`] with the file of its deck, if there is one.
@@ -265,6 +270,14 @@ impl Unreadable {
     pub fn error(&self) -> ReadError {
         let explanation = self.file.as_deref().and_then(|text| config_explainer()?(text));
         explanation.unwrap_or_else(|| self.message.clone().into())
+    }
+
+    /// The given state that keeps a scenario file from opening, if that is what is wrong.
+    pub fn doubtful_state(&self) -> Option<DoubtfulState> {
+        match run_format::file::read(self.file.as_deref()?) {
+            Err(FileError::Doubt { state, .. }) => Some(*state),
+            Ok(_) | Err(FileError::TooLong | FileError::Empty | FileError::Invalid { .. }) => None,
+        }
     }
 }
 

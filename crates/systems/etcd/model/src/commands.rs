@@ -136,12 +136,7 @@ impl CommandLine for Etcd {
         }
     }
 
-    fn changed_value(
-        &self,
-        config: &Config,
-        command: &system_api::Message,
-        _: &str,
-    ) -> Option<String> {
+    fn changed_value(&self, config: &Config, command: &system_api::Message) -> Option<String> {
         let mut action: &Action = command.get();
         if let Action::Queued(queued) = action {
             action = queued;

@@ -4,6 +4,7 @@
 
 use etcd::{Call, CallError, ClientOutput, Output, Reply, Request, Response};
 use mvcc::{Bytes, Compare, KeyRange, Op, Put, Relation, Target, Txn};
+use system_api::KeyFilter;
 use verify::linearizability::{Completion, HistoryEvent, Key, Operation, Value};
 
 pub(crate) fn history_event(output: &Output) -> Option<HistoryEvent> {
@@ -18,6 +19,32 @@ pub(crate) fn history_event(output: &Output) -> Option<HistoryEvent> {
         return None;
     };
     Some(HistoryEvent::Concurrent(call.serial.number.into(), Box::new(event)))
+}
+
+/// The keys that a call may change, if it has no operation. A put under a lease counts, so the
+/// later expiry of that lease needs no case of its own.
+pub(crate) fn unrecorded_write(output: &Output) -> Option<KeyFilter> {
+    let Output::Client(ClientOutput::Invoked(call)) = output else { return None };
+    let Request::Store(request) = &*call.request else { return None };
+    if operation(call).is_some() {
+        return None;
+    }
+    let written = |op: &Op| match op {
+        Op::Range(_) => None,
+        Op::Put(put) => Some(KeyRange::key(put.key.clone())),
+        Op::DeleteRange(delete) => Some(delete.keys.clone()),
+    };
+    let ranges: Vec<KeyRange> = match request {
+        mvcc::Request::Put(put) => vec![KeyRange::key(put.key.clone())],
+        mvcc::Request::DeleteRange(delete) => vec![delete.keys.clone()],
+        mvcc::Request::Txn(txn) => txn.ops().filter_map(written).collect(),
+        mvcc::Request::Range(_)
+        | mvcc::Request::Compact(_)
+        | mvcc::Request::LeaseGrant { .. }
+        | mvcc::Request::LeaseRevoke(_)
+        | mvcc::Request::LeaseCheckpoint(_) => return None,
+    };
+    Some(Box::new(move |key| ranges.iter().any(|range| range.contains(key.as_bytes()))))
 }
 
 fn value(bytes: &Bytes) -> Value {

@@ -227,6 +227,10 @@ impl Description for Etcd {
         history::history_event(output.get())
     }
 
+    fn unrecorded_write(&self, output: &system_api::Message) -> Option<system_api::KeyFilter> {
+        history::unrecorded_write(output.get())
+    }
+
     fn guarantees_linearizability(&self, _: &Config) -> bool {
         true
     }

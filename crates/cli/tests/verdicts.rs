@@ -1,0 +1,169 @@
+//! A check that did not do what it was asked has no verdict, and a correct run is never blamed.
+
+use crate::common::{Folder, synod};
+
+#[test]
+fn script_that_does_not_happen_has_no_verdict() {
+    for (system, action, reason) in [
+        ("raft", "at = '1ms', do = 'crash node1'", "Unknown node “node1”"),
+        ("zookeeper", "when = 'c1 leads', do = 'crash c1'", "waits for “c1 leads”"),
+        ("zookeeper", "at = '1ms', do = 'c1 set /a'", "set needs data"),
+    ] {
+        let file = format!("system = '{system}'\nuntil = '10ms'\naction = [{{ {action} }}]");
+        let text = synod(&["run", "-"], &file).assert_status(2).stdout;
+        let verdict = text.lines().find(|line| line.starts_with("No verdict.")).expect(&text);
+        assert!(verdict.contains(reason) && !text.contains(" hold;"), "{text}");
+        assert_eq!(synod(&["run", "-", "--json"], &file).json()["verdict"], "no verdict");
+    }
+}
+
+#[test]
+fn only_expect_demands_every_action() {
+    for (action, reason) in [
+        ("at = '1ms', do = 'restart s1'", "is refused"),
+        ("at = '1s', do = 'crash s1'", "comes after the end"),
+        ("when = 'leader elected', do = 'crash leader'", "does not happen"),
+    ] {
+        let file = format!("system = 'raft'\nuntil = '10ms'\naction = [{{ {action} }}]");
+        synod(&["run", "-"], &file).assert_status(0);
+        let expecting = format!("{file}\nexpect = 'holds'");
+        synod(&["run", "-"], &expecting).assert_status(2).assert_prints(reason);
+    }
+}
+
+#[test]
+fn early_end_is_not_held_against_the_script() {
+    let file = "system = 'raft'\nuntil = '2s'\nexpect = 'holds'\naction = [{ at = '1s', do = 'crash s1' }]";
+    synod(&["run", "-", "--until", "1ms"], file).assert_status(0);
+}
+
+#[test]
+fn missed_violation_is_no_success() {
+    let file = "system = 'raft'\nuntil = '10ms'\nexpect = 'violates Election Safety'";
+    let message = "Expected a violation of Election Safety";
+    synod(&["run", "-"], file).assert_status(1).assert_prints(message);
+    synod(&["run", "-", "--until", "1ms"], file).assert_status(2).assert_prints(message);
+}
+
+#[test]
+fn model_check_that_is_cut_off_has_no_verdict() {
+    for limit in ["--max-states", "--max-depth"] {
+        synod(&["model-check", "raft", limit, "3"], "")
+            .assert_status(2)
+            .assert_prints("No verdict");
+    }
+}
+
+#[test]
+fn history_leaves_out_a_key_whose_write_it_lacks() {
+    let run = "system = 'etcd'\nuntil = '5s'\naction = [\n\
+        { at = '3s', do = 'c1 put a 1; c1 put z 1' },\n\
+        { at = '3500ms', do = 'c1 del a --prefix' },\n\
+        { at = '4s', do = 'c1 get a' }]";
+    let history = synod(&["history", "-"], run).assert_status(0);
+    history.assert_stderr("leaves out “a”");
+    assert!(history.stdout.contains("\"z\""), "{}", history.stdout);
+    synod(&["check-history", "-", "--model", "kv"], &history.stdout).assert_status(0);
+}
+
+#[test]
+fn zookeeper_stores_what_its_real_client_would() {
+    let run = r#"system = "zookeeper"
+        until = "3s"
+        action = [
+            { at = "1s", do = 'c1 create /a "x    y"' },
+            { at = "1.3s", do = "c1 get /a" },
+            { at = "1.6s", do = "c1 set /a two 0" },
+            { at = "1.9s", do = "c1 get /a" },
+        ]"#;
+    let report = synod(&["run", "-", "--json"], run).assert_status(0).json();
+    let outputs = [1, 3].map(|index| &report["console"][index]["output"]);
+    assert_eq!(outputs, ["“x    y”, version 0", "“two”, version 1"]);
+}
+
+#[test]
+fn javascript_that_the_sandbox_lacks_has_no_verdict() {
+    for (code, name) in [
+        ("try { new URLSearchParams('a=1'); } catch {}", "URLSearchParams"),
+        ("Date.parse('Jan 5 2020');", "Jan 5 2020"),
+        ("new Date('5 January 2020');", "5 January 2020"),
+        ("Array.fromAsync([]);", "Array.fromAsync"),
+        ("structuredClone(/a/);", "structuredClone"),
+    ] {
+        let code = format!("function onRequest() {{ {code} }}");
+        let folder = Folder::new("lacking", &[("node.js", &code)]);
+        let output = folder.synod("fuzz --node node.js --workload echo --seeds 1..2");
+        output.assert_status(2).assert_prints(name);
+    }
+}
+
+#[test]
+fn program_for_maelstrom_gets_its_rules_in_a_scenario() {
+    let run = |key: &str| format!("{key} = 'javascript'\n[[program.file]]\ntext = 'process.stdin'");
+    synod(&["show", "-"], &run("system")).assert_prints("maelstrom-rules = \"on\"");
+    let stored = synod(&["show", "-"], &run("lab")).assert_status(0).stdout;
+    assert!(!stored.contains("maelstrom-rules"), "{stored}");
+}
+
+const IDS: &str = r#"exercise = 1
+title = "Ids"
+[[step]]
+title = "Ids"
+workload = "unique-ids"
+task = "Make them unique."
+config = { servers = 2, settle = "1s" }
+starter = "function onRequest() {}"
+"#;
+
+/// It forgets its counter in a crash.
+const COUNTER: &str = "let count = 0;
+function onRequest(node, request) { node.reply(request, { id: `${node.id}-${++count}` }); }";
+
+const COUNTER_FOR_MAELSTROM: &str = r#"let count = 0;
+require("readline").createInterface({ input: process.stdin }).on("line", (line) => {
+  const { src, dest, body } = JSON.parse(line);
+  const reply = { type: `${body.type}_ok`, in_reply_to: body.msg_id };
+  if (body.type === "generate") reply.id = `${dest}-${++count}`;
+  console.log(JSON.stringify({ src: dest, dest: src, body: reply }));
+});"#;
+
+/// The verdict and the points of each submission.
+fn grades(checks: &str, class: &[(&str, &str)], options: &str) -> Vec<String> {
+    let exercise = format!("{IDS}{checks}");
+    let folder = Folder::new("verdicts", &[&[("ids.toml", exercise.as_str())], class].concat());
+    let table =
+        folder.synod(&format!("grade ids.toml class --json{options}")).assert_status(0).json();
+    let rows = table["submissions"].as_array().unwrap().iter();
+    rows.map(|row| format!("{} {}", row["verdict"].as_str().unwrap(), row["points"])).collect()
+}
+
+#[test]
+#[ignore = "slow: grades classes"]
+fn one_bug_has_one_grade_and_never_full_points() {
+    let class = [("class/a.js", COUNTER), ("class/b.js", COUNTER_FOR_MAELSTROM)];
+    assert_eq!(grades("points = 10", &class, " --seeds 1..4"), ["failed 0"; 2]);
+    let free = "random = [{ seeds = 1, points = 10 }, { faults = ['crashes'], seeds = 5 }]";
+    assert_eq!(grades(free, &class, ""), ["failed 9"; 2]);
+}
+
+#[test]
+#[ignore = "slow: grades classes"]
+fn draft_beside_the_answer_waits_for_main() {
+    let class = [("class/a/main.js", "function onRequest(node) {}"), ("class/a/final.js", COUNTER)];
+    let checks = "random = [{ seeds = 1, points = 10 }]";
+    assert_eq!(grades(checks, &class, ""), ["no verdict 0"]);
+    assert_eq!(
+        grades(checks, &class, " --main none.js --main final.js --main main.js"),
+        ["passed 10"]
+    );
+}
+
+#[test]
+fn starter_has_no_solution_of_an_earlier_step() {
+    let exercise = format!(
+        "{IDS}solution = 'secret()'\n[[step]]\ntitle = 'On'\nworkload = 'echo'\ntask = 'Go on.'"
+    );
+    let folder = Folder::new("starter", &[("ids.toml", &exercise)]);
+    let starter = folder.synod("exercises ids.toml --step 2").assert_status(0).stdout;
+    assert!(starter.contains("onRequest") && !starter.contains("secret"), "{starter}");
+}

@@ -1,0 +1,88 @@
+//! Whether a run that has been played did what its author asked for.
+
+use playback::Simulation;
+use run_format::duration::show_us;
+use run_format::{Action, Expect, SavedRun, Trigger};
+use view_model::{ActionStatus, Frame, InvariantState, Warning};
+
+/// What a run amounts to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum RunVerdict {
+    /// It did all that it was asked, and no invariant is violated.
+    Holds,
+    /// An invariant is violated. That is a finding, whatever became of the rest of the script.
+    Violated,
+    /// The violation that it expects has not happened.
+    Unexpected,
+    /// It did not do all that it was asked, so it shows nothing by holding. The reason is a
+    /// sentence without its full stop.
+    NoVerdict(String),
+}
+
+impl RunVerdict {
+    /// The verdict on a run, up to its frame at the playhead.
+    pub fn of(sim: &Simulation, run: &SavedRun, frame: &Frame) -> Self {
+        if frame.violation.is_some() {
+            return Self::Violated;
+        }
+        // A script may well restart a server that runs, or wait for what need not happen. Only
+        // `expect` says that it has to go as written.
+        let reasons = if run.expect.is_some() { omissions(sim, run, frame) } else { mistakes(sim) };
+        if let Some(reason) = reasons.into_iter().next() {
+            return Self::NoVerdict(reason);
+        }
+        match missed_violation(run, frame) {
+            None => Self::Holds,
+            Some(_) if has_ended(run, frame) => Self::Unexpected,
+            Some(message) => Self::NoVerdict(format!("{message}. The run has not reached its end")),
+        }
+    }
+}
+
+/// The parts of a script that cannot happen, whatever the run does.
+fn mistakes(sim: &Simulation) -> Vec<String> {
+    let warnings = sim.setup().warnings().into_iter().filter(Warning::withholds_verdict);
+    warnings.map(|warning| warning.message).collect()
+}
+
+/// The parts of a script that did not happen.
+pub(crate) fn omissions(sim: &Simulation, run: &SavedRun, frame: &Frame) -> Vec<String> {
+    // A warning has the cause, of which an action that waits for ever is only the effect.
+    let mut omissions = mistakes(sim);
+    if !omissions.is_empty() {
+        return omissions;
+    }
+    // What follows a task happens only if the audience solves it.
+    let required = run.script.iter().position(Action::is_task).map_or(usize::MAX, |at| at + 1);
+    let end = show_us(frame.position.at_us);
+    for (status, action) in frame.script.iter().zip(&run.script).take(required) {
+        let fate = match (&status.state, &action.trigger) {
+            (ActionStatus::Done(_) | ActionStatus::Suspended, _) => continue,
+            (ActionStatus::Refused(error), _) => format!("is refused: {error}"),
+            _ if !has_ended(run, frame) => continue,
+            (ActionStatus::Pending, Trigger::At(_)) => {
+                format!("comes after the end of the run at {end}. Set `until` to a later time")
+            }
+            (ActionStatus::Pending | ActionStatus::Waiting(_), _) => format!(
+                "does not happen before the run ends at {end}. If it needs more time, set `until`"
+            ),
+        };
+        omissions.push(format!("The action {} {fate}", status.trigger));
+    }
+    omissions
+}
+
+/// A message if the run expects a violation that it does not have.
+pub fn missed_violation(run: &SavedRun, frame: &Frame) -> Option<String> {
+    let Some(Expect::Violates(name)) = &run.expect else { return None };
+    let mut violated = frame.invariants.iter().filter(|it| it.state == InvariantState::Violated);
+    if violated.any(|invariant| invariant.name.eq_ignore_ascii_case(name)) {
+        return None;
+    }
+    Some(format!("Expected a violation of {name}, but it holds"))
+}
+
+/// A shared moment or `--until` may end a run before its script has had its time.
+fn has_ended(run: &SavedRun, frame: &Frame) -> bool {
+    run.length_us() <= frame.position.at_us
+}
