@@ -45,7 +45,6 @@ mod view;
 
 use catalog::job::JobProgress;
 use run_format::SourceFile;
-use scene::ActorId;
 use yew::{Component, Context, Html};
 
 use self::browser::{Browser, Region};
@@ -55,7 +54,7 @@ use self::history::History;
 use self::loading::Loading;
 pub(crate) use self::loading::when_ready;
 use self::preferences::Preferences;
-use crate::features::deck::progress;
+use crate::features::deck::{notes, progress};
 use crate::features::header::SYSTEM_FIELD;
 use crate::features::home::TITLE;
 use crate::features::playground::show::Turn;
@@ -125,6 +124,10 @@ impl Msg {
             Ok(files) if files.iter().any(is_for_workbench) => {
                 Self::Intent(WorkbenchIntent::OpenFiles(files).into())
             }
+            Ok(files) if workbench::is_typescript(&files[0]) => Self::FileRead(Err(format!(
+                "{} is TypeScript. Compile it with tsc, and open the JavaScript file",
+                files[0].name
+            ))),
             // The line break keeps a file of one line from being taken for a link.
             _ => Self::FileRead(files.map(|files| format!("{}\n", files[0].text))),
         }
@@ -137,9 +140,6 @@ pub(crate) struct App {
     dialogs: Dialogs,
     presenter: Presenter,
     pointer: Pointer,
-    /// The client that was clicked, or the node whose field was sent. While it stays selected, letters go
-    /// to its field. Whoever selects a node by keyboard expects the shortcuts instead.
-    typing_for: Option<ActorId>,
     notice: Option<Notice>,
     preferences: Preferences,
     history: History,
@@ -169,7 +169,6 @@ impl Component for App {
             dialogs: Dialogs::load(),
             presenter: Presenter::default(),
             pointer: Pointer::default(),
-            typing_for: None,
             notice: None,
             preferences,
             history,
@@ -365,6 +364,12 @@ impl App {
         self.presenter.prepare_handout(&mut self.workspace, fx);
     }
 
+    /// Whether leaving the page would lose work that the storage has not taken.
+    fn has_unsaved(&self) -> bool {
+        let workbench = self.workspace.workbench.as_ref();
+        self.dialogs.has_unsaved() || workbench.is_some_and(|workbench| workbench.has_unsaved())
+    }
+
     /// Whether the open dialog is not yet shown, so that the browser cannot close it. After a slow
     /// render, Yew lets input through before it calls `rendered`.
     const fn has_pending_dialog(&self) -> bool {
@@ -385,6 +390,9 @@ impl App {
             document::select_option(SYSTEM_FIELD, self.workspace.pane().run.system.name);
             if let Some(deck) = &self.workspace.deck {
                 progress::record(&StorageArea::Local, deck);
+                // The tab has its own copy, so that a reload works even if the shared storage is full.
+                notes::record(&StorageArea::Session, deck);
+                notes::record(&StorageArea::Local, deck);
             }
         }
         if fx.take_stale(Derived::SavedRun) {

@@ -149,6 +149,7 @@ impl Pane {
             None => simulation.frame(self.window),
         };
         frame.scene.spotlight.clone_from(&self.spotlight);
+        frame.can_undo &= !self.run.is_as_checked();
         self.data.set_frame(frame, self.surface.stage.size);
     }
 

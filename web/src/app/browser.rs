@@ -292,6 +292,9 @@ fn listeners(link: &Scope<App>) -> Vec<Listener> {
     listeners.extend(media::on_hidden(&on_hidden(link)));
     listeners.extend(address::on_navigation(&link.callback(|()| Msg::Navigated)));
     listeners.push(storage::on_change(link.callback(|()| Msg::StorageChanged)));
+    let scope = link.clone();
+    let has_unsaved = move |()| scope.get_component().is_some_and(|app| app.has_unsaved());
+    listeners.push(storage::guard_unsaved(has_unsaved.into()));
     listeners.extend(document::on_print(&link.callback(Msg::Printing)));
     listeners.extend(FileRead::on_drop(link.callback(Msg::of_files)));
     listeners.extend(pointer::listen(link.callback(Msg::Pointer)));

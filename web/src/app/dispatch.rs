@@ -7,8 +7,7 @@ use crate::ports::document;
 use crate::tools::dialogs::Dialog;
 use crate::ui::effect::{Effect, Effects, JobKind};
 use crate::ui::intent::{
-    Action, Arrows, FaultAction, FaultIntent, Intent, PageAction, PlaybackAction, ToolAction,
-    ToolIntent,
+    Action, Arrows, FaultAction, Intent, PageAction, PlaybackAction, ToolAction, ToolIntent,
 };
 use crate::ui::notice::Notice;
 
@@ -44,11 +43,6 @@ impl App {
             }
             if intent.is_selection() {
                 self.workspace.act_on_home_cluster(fx);
-                self.typing_for = None;
-            } else if let Intent::Fault(FaultIntent::Verb { command, .. }) = &intent
-                && command.contains('{')
-            {
-                self.typing_for = self.workspace.pane().selected_actor();
             }
             self.route(intent, fx);
             if !keeps_home_page && !self.dialogs.open.as_ref().is_some_and(Dialog::keeps_home_page)

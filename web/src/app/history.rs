@@ -15,6 +15,7 @@ use catalog::links::Link;
 use playback::OpensAt;
 use yew::Callback;
 
+use crate::features::deck::notes;
 use crate::ports::address::{self, AddressBar};
 use crate::ports::delayed::Delayed;
 use crate::ports::shell;
@@ -253,7 +254,18 @@ pub(super) fn destination() -> Option<Destination> {
 
 fn parse(entry: Option<HistoryEntry>, link: Option<String>) -> Option<Destination> {
     let linked = |link: String| Destination::Link(Link::parse(&link).with_stored_deck(legacy_deck));
-    entry.map(|it| Destination::of_entry(it, legacy_deck)).or_else(|| link.map(linked))
+    let mut destination =
+        entry.map(|it| Destination::of_entry(it, legacy_deck)).or_else(|| link.map(linked))?;
+    let link = match &mut destination {
+        Destination::Home => None,
+        Destination::Entry(entry) => Some(&mut entry.link),
+        Destination::Link(link) => Some(link),
+    };
+    if let Some(deck) = link.and_then(Link::held_deck_mut) {
+        notes::restore(&StorageArea::Session, deck);
+        notes::restore(&StorageArea::Local, deck);
+    }
+    Some(destination)
 }
 
 fn stored_entry(id: Option<String>) -> Option<HistoryEntry> {

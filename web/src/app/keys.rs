@@ -43,25 +43,22 @@ impl App {
     /// this is one, and passes it on.
     pub(super) fn passes_enter_to_field(&self, intent: &Intent) -> bool {
         let Intent::View(ViewIntent::Enter(node)) = *intent else { return false };
-        self.typing_for == Some(node)
-            && self.workspace.pane().selected_actor() == Some(node)
+        self.workspace.pane().selected_client() == Some(node)
             && document::select_field(REQUEST_FIELD)
     }
 
-    /// Whether a key types, pastes or sends a request, although the user has not clicked its field.
+    /// Whether a key types, pastes or sends a request, if the selected node has a field for one.
     fn is_typing_request(&self, press: &KeyPress) -> bool {
-        // The path of a znode begins with a slash.
-        let is_text = press.character.is_some_and(|typed| typed.is_alphanumeric() || typed == '/');
+        // The path of a znode begins with a slash. On a server, a digit selects another one.
+        let is_client = self.workspace.pane().selected_client().is_some();
+        let is_text = press.character.is_some_and(|typed| {
+            typed.is_alphabetic() || typed == '/' || typed.is_numeric() && is_client
+        });
         // A button keeps its Enter.
         let is_sent = press.key == "Enter" && matches!(press.focus, Focus::Page | Focus::Stage);
         let is_for_field =
             if press.control { press.key.eq_ignore_ascii_case("v") } else { is_text || is_sent };
-        is_for_field
-            && !press.alt
-            && press.focus != Focus::Field
-            && self.dialogs.open.is_none()
-            && self.typing_for.is_some()
-            && self.typing_for == self.workspace.pane().selected_actor()
+        is_for_field && !press.alt && press.focus != Focus::Field && self.dialogs.open.is_none()
     }
 }
 

@@ -53,6 +53,7 @@ impl App {
                 {title}
                 {frame}
                 is_judged={workbench.is_none_or(|workbench| workbench.is_judged(workspace))}
+                finding={pane.run.finding(&pane.data.frame)}
                 changed={has_own_settings.then(|| pane.run.changed_settings.clone())}
                 is_mirrored={runs.comparison.is_some().then(|| runs.is_mirrored())}
                 is_drawer_open={workspace.view.drawer.is_open}
@@ -129,7 +130,7 @@ impl App {
         let last = html! {
             <button type="button" {id} class="button quiet" {onclick}>{ label }</button>
         };
-        selection::view(pane, self.typing_for, last, intent)
+        selection::view(pane, last, intent)
     }
 
     fn tree_button(&self) -> Option<Html> {

@@ -78,7 +78,6 @@ impl App {
             Gesture::Select(target) => {
                 let selection = target.and_then(Target::into_selection);
                 self.dispatch(Intent::View(ViewIntent::Select(selection)), fx);
-                self.typing_for = self.workspace.pane().selected_client();
             }
             Gesture::Partition(names) => PartitionEdit::Split(names).apply(session, fx),
             Gesture::Cut(nodes) => PartitionEdit::Cut(nodes).apply(session, fx),
@@ -87,7 +86,6 @@ impl App {
             Gesture::Menu(..) if self.dialogs.open.is_some() => {}
             Gesture::Menu(target, at) => {
                 self.open_menu(target.and_then(Target::into_selection), (at.x, at.y), fx);
-                self.typing_for = self.workspace.pane().selected_client();
             }
         }
     }

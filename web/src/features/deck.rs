@@ -3,6 +3,7 @@
 pub(crate) mod card;
 pub(crate) mod figure;
 mod link;
+pub(crate) mod notes;
 pub(crate) mod progress;
 pub(crate) mod slider;
 #[cfg(test)]
@@ -41,7 +42,7 @@ pub(crate) struct OpenDeck {
     pub(crate) subtitle: String,
     /// The slider of the current slide.
     pub(crate) slider: Option<SliderState>,
-    /// The fragment of the deck's link. `None` if the deck is too long for a link.
+    /// The fragment of the deck's link, which has no speaker notes. `None` if the deck is too long for a link.
     pub(crate) link: Option<String>,
     /// Whether the reader has asked for the code of the current slide.
     pub(crate) is_code_requested: bool,

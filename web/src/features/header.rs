@@ -11,6 +11,7 @@ use yew::{AttrValue, Callback, Event, Html, Properties, function_component, html
 use self::tools::Tools;
 use super::faults;
 use crate::base::ByAddress;
+use crate::pane::run::Finding;
 use crate::ports::{address, events};
 use crate::ui::author_text::dir;
 use crate::ui::intent::{DialogAction, Intent, PageAction, RunIntent, ViewAction, action_info};
@@ -29,6 +30,7 @@ pub(crate) struct HeaderProps {
     pub(crate) frame: ByAddress<Frame>,
     /// Whether it shows the verdict of the invariants.
     pub(crate) is_judged: bool,
+    pub(crate) finding: Option<Finding>,
     /// The settings that the user or a link has changed. `None` in a built-in scenario.
     pub(crate) changed: Option<ByAddress<Vec<SettingForm>>>,
     /// In a comparison, whether faults are applied to both runs.
@@ -55,7 +57,9 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
                 { for changed.iter().map(|changed| settings_badge(changed, intent)) }
             </div>
             { faults::badge::view(&faults_menu, frame, intent) }
-            if props.is_judged { { invariants::badge(&invariants_menu, frame, intent) } }
+            if props.is_judged {
+                { invariants::badge(&invariants_menu, frame, props.finding, intent) }
+            }
             <nav class="header-buttons" aria-label="Page">
                 { playground_button(system, intent) }
                 { button(DialogAction::Lessons, "quiet", intent) }

@@ -8,7 +8,7 @@ use catalog::links::{Form, Link, LinkContent, LinkedRuns};
 use playback::{Meaning, OpensAt, Simulation};
 use run_format::{ClockMode, Program, SavedRun, file, link};
 use system_api::{Scenario, SystemEntry};
-use view_model::{CodeLine, SettingForm, Warning};
+use view_model::{ActionStatus, CodeLine, Frame, SettingForm, Warning};
 
 use crate::base::ByAddress;
 use crate::ui::effect::{Derived, Effects};
@@ -35,10 +35,20 @@ pub(crate) struct Run {
     pub(crate) changed_settings: ByAddress<Vec<SettingForm>>,
     /// Warnings about unknown nodes and unused settings.
     pub(crate) warnings: Vec<Warning>,
+    /// How many of its interventions are those of a failed check, which are not the user's to undo.
+    pub(crate) fixed: usize,
     /// The moment at which its link has opened it, if that is not its start.
     pub(crate) shared_us: Option<u64>,
     /// The lines that the injected bug changes. The home page lacks the code that finds them.
     pub(crate) changed_lines: OnceCell<Vec<CodeLine>>,
+}
+
+/// Why a run without a violation has not passed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Finding {
+    FailedCheck,
+    /// A part of its script cannot happen.
+    NoVerdict,
 }
 
 /// Where a run came from.
@@ -95,6 +105,7 @@ impl Run {
         let changed = if is_default { Vec::new() } else { changed_settings(system, &simulation) };
         Ok(Self {
             warnings: simulation.setup().warnings(),
+            fixed: if saved.source == FAILED_CHECK { saved.interventions.len() } else { 0 },
             changed_settings: ByAddress::new(changed),
             shared_us: saved.position.map(|position| position.at_us),
             changed_lines: OnceCell::new(),
@@ -157,6 +168,25 @@ impl Run {
             digests: Vec::new(),
             position: None,
             ..saved
+        }
+    }
+
+    /// Whether all its interventions are those of a failed check.
+    pub(crate) fn is_as_checked(&self) -> bool {
+        0 < self.fixed && self.simulation.timeline().intervention_count() <= self.fixed
+    }
+
+    /// What takes the place of the verdict that its invariants hold, if anything does.
+    pub(crate) fn finding(&self, frame: &Frame) -> Option<Finding> {
+        let mut states = frame.script.iter().map(|action| &action.state);
+        if self.saved.source == FAILED_CHECK {
+            Some(Finding::FailedCheck)
+        } else if self.warnings.iter().any(Warning::withholds_verdict)
+            || states.any(|state| matches!(state, ActionStatus::Refused(_)))
+        {
+            Some(Finding::NoVerdict)
+        } else {
+            None
         }
     }
 

@@ -3,6 +3,7 @@
 //! It has no URL or script of its own, so it also works when the page is opened from a file.
 
 use gloo_timers::callback::Interval;
+use js_sys::Reflect;
 use render::direction::direction;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, HtmlLinkElement, Window};
@@ -30,28 +31,51 @@ pub(crate) type Button = (&'static str, &'static str, Callback<()>);
 /// An open window. It closes when this is dropped. If the page is left, it waits for its return.
 pub(crate) struct Popup {
     window: Window,
-    document: Document,
-    _listeners: Vec<Listener>,
+    title: &'static str,
+    sections: &'static [Section],
+    buttons: Vec<Button>,
+    keys: Callback<KeyPress, bool>,
+    /// The document that has the content. A reload of the window replaces it by an empty one.
+    filled: Option<(Document, Vec<Listener>)>,
     _ticks: Interval,
 }
 
 impl Popup {
-    /// Opens the window, unless the browser blocks it. `tick` is called twice a second.
+    /// Opens an empty window, unless the browser blocks it. `tick` is called twice a second.
     pub(crate) fn open(
-        title: &str,
-        sections: &[Section],
-        buttons: impl IntoIterator<Item = Button>,
+        title: &'static str,
+        sections: &'static [Section],
+        buttons: Vec<Button>,
         keys: Callback<KeyPress, bool>,
         tick: Callback<()>,
     ) -> Option<Self> {
         let features = "popup,width=1100,height=680";
-        let popup = window().open_with_url_and_target_and_features("", NAME, features).ok()??;
-        let document = popup.document()?;
-        document.set_title(title);
-        let mut listeners = fill(&document, sections, buttons).ok()?;
-        listeners.push(keyboard::listen_in(&document, keys));
-        let body = document.body()?;
-        let main = body.last_element_child()?;
+        let window = window().open_with_url_and_target_and_features("", NAME, features).ok()??;
+        let ticks = Interval::new(TICK_MS, move || tick.emit(()));
+        Some(Self { window, title, sections, buttons, keys, filled: None, _ticks: ticks })
+    }
+
+    /// Builds the content if the window lacks it, and returns whether it did.
+    pub(crate) fn refill(&mut self) -> bool {
+        // A page from a file has another origin after each reload, and then may not read its window.
+        let Ok(document) = Reflect::get(&self.window, &"document".into()) else {
+            self.filled = None;
+            drop(self.window.location().set_href("about:blank"));
+            return false;
+        };
+        let document: Document = document.unchecked_into();
+        if self.filled.as_ref().is_some_and(|(filled, _)| *filled == document) {
+            return false;
+        }
+        self.filled = self.connect(&document).map(|listeners| (document, listeners));
+        self.filled.is_some()
+    }
+
+    fn connect(&self, document: &Document) -> Option<Vec<Listener>> {
+        document.set_title(self.title);
+        let mut listeners = fill(document, self.sections, self.buttons.clone()).ok()?;
+        listeners.push(keyboard::listen_in(document, self.keys.clone()));
+        let main = document.body()?.last_element_child()?;
         let notice = document.create_element("p").ok()?;
         notice.set_text_content(Some(ABANDONED));
         let (hidden, shown) = (main.clone(), notice.clone());
@@ -60,8 +84,7 @@ impl Popup {
         // Back may bring the page out of the browser's cache, without a new start.
         let resume = move |_: &_| drop(notice.replace_with_with_node_1(&main));
         listeners.push(Listener::new(&window(), "pageshow", resume));
-        let ticks = Interval::new(TICK_MS, move || tick.emit(()));
-        Some(Self { window: popup, document, _listeners: listeners, _ticks: ticks })
+        Some(listeners)
     }
 
     /// Whether the user has closed the window.
@@ -71,7 +94,8 @@ impl Popup {
 
     /// Sets the text of a section.
     pub(crate) fn write(&self, id: &str, text: &str) {
-        let element = self.document.get_element_by_id(id);
+        let Some((document, _)) = &self.filled else { return };
+        let element = document.get_element_by_id(id);
         if let Some(element) = element.filter(|it| it.text_content().as_deref() != Some(text)) {
             element.set_text_content(Some(text));
             let dir = direction(text).html_value();
@@ -81,12 +105,13 @@ impl Popup {
 
     /// Fills a section with columns of images, given by their URLs. Other text describes them.
     pub(crate) fn draw(&self, id: &str, columns: &[Vec<String>]) {
-        let Some(section) = self.document.get_element_by_id(id) else { return };
+        let Some((document, _)) = &self.filled else { return };
+        let Some(section) = document.get_element_by_id(id) else { return };
         section.set_text_content(None);
         let drawn = columns.iter().try_for_each(|urls| {
-            let column = append(&self.document, &section, "span", &[])?;
+            let column = append(document, &section, "span", &[])?;
             let image =
-                |url: &String| append(&self.document, &column, "img", &[("src", url), ("alt", "")]);
+                |url: &String| append(document, &column, "img", &[("src", url), ("alt", "")]);
             urls.iter().try_for_each(|url| image(url).map(drop))
         });
         drawn.expect("the tags and attributes are valid");

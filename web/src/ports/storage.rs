@@ -1,8 +1,10 @@
 //! Local and session storage. A sandbox or a browser setting may forbid storage; reads then return
 //! nothing, and writes fail without an error. `gloo-storage` would throw instead.
 
+use std::cell::Cell;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
+use gloo_events::EventListenerOptions;
 use js_sys::JSON;
 use scene::Order;
 use serde::Serialize;
@@ -11,7 +13,7 @@ use web_sys::Storage;
 use yew::Callback;
 
 use super::listener::Listener;
-use super::window;
+use super::{address, window};
 
 /// A key-value store of strings: the browser's storage, or a map in tests.
 pub(crate) trait Store {
@@ -21,6 +23,12 @@ pub(crate) trait Store {
     fn remove(&self, key: &str);
     /// The keys that begin with this prefix, sorted.
     fn keys(&self, prefix: &str) -> Vec<String>;
+    /// Notes that it holds the user's work, which the browser should not clear to make room.
+    fn protect(&self) {}
+    /// Asks the user whether work that it could not take may be given up.
+    fn confirm_loss(&self, _question: &str) -> bool {
+        true
+    }
 }
 
 /// A short name for a value that is too long to be a key, or to be stored twice.
@@ -59,6 +67,20 @@ impl Store for StorageArea {
         keys.order_by(Ord::cmp);
         keys
     }
+
+    fn protect(&self) {
+        thread_local! {
+            static HAS_ASKED: Cell<bool> = const { Cell::new(false) };
+        }
+        // Only a secure page has this interface. The work is stored whatever the answer is.
+        if !HAS_ASKED.replace(true) && window().is_secure_context() && !address::is_embedded() {
+            drop(window().navigator().storage().persist());
+        }
+    }
+
+    fn confirm_loss(&self, question: &str) -> bool {
+        window().confirm_with_message(question).unwrap_or(false)
+    }
 }
 
 impl StorageArea {
@@ -86,4 +108,14 @@ impl StorageArea {
 /// Calls `changed` when another tab has written to the storage.
 pub(crate) fn on_change(changed: Callback<()>) -> Listener {
     Listener::new(&window(), "storage", move |_| changed.emit(()))
+}
+
+/// Lets the browser ask before the page is left, whenever `has_unsaved` says so.
+pub(crate) fn guard_unsaved(has_unsaved: Callback<(), bool>) -> Listener {
+    let options = EventListenerOptions::enable_prevent_default();
+    Listener::new_with_options(&window(), "beforeunload", options, move |event| {
+        if has_unsaved.emit(()) {
+            event.prevent_default();
+        }
+    })
 }

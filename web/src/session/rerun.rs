@@ -63,6 +63,7 @@ impl Session {
         let saved = current.save(OpensAt::Start);
         let invalid = |error| CodeError::Invalid(format!("This code cannot run. {error}"));
         let mut run = Run::open(saved, current.origin).map_err(invalid)?;
+        run.fixed = current.fixed;
         let stop = catch_up(&mut run, at_us, self.player.clock);
         if let Err(error) = &stop
             && on_failure == OnFailure::KeepPicture
@@ -85,6 +86,13 @@ impl Session {
             fx.report(result);
         }
         Ok(())
+    }
+
+    /// Marks the interventions of the open run as those of a failed check.
+    pub(crate) fn fix_interventions(&mut self) {
+        let run = &mut self.runs.active.run;
+        run.fixed = run.saved.interventions.len();
+        self.refresh_frames();
     }
 
     /// Shows a run, paused where it is. A selected node stays selected.

@@ -82,8 +82,8 @@ pub(crate) enum Dialog {
         shelf: Shelf,
         query: String,
     },
-    /// "Set logs…" or "Set acceptors…".
-    GivenState,
+    /// "Set logs…" or "Set acceptors…", perhaps with the text of a file.
+    GivenState(Option<String>),
     Glossary {
         query: String,
     },
@@ -125,7 +125,7 @@ impl Dialog {
 
     /// Whether the browser's Back closes it.
     pub(crate) const fn closes_on_back(&self) -> bool {
-        self.keeps_home_page() || matches!(self, Self::Earlier | Self::GivenState)
+        self.keeps_home_page() || matches!(self, Self::Earlier | Self::GivenState(_))
     }
 
     /// Whether a press outside closes it. A form or an editor stays, so that a slip costs no work.
@@ -156,7 +156,7 @@ impl Dialog {
             DialogAction::Gallery => Self::gallery(Shelf::Scenarios),
             DialogAction::Exercises => Self::gallery(Shelf::Exercises),
             DialogAction::Glossary => Self::glossary(""),
-            DialogAction::GivenState => Self::GivenState,
+            DialogAction::GivenState => Self::GivenState(None),
             DialogAction::Help => Self::Help,
             DialogAction::ModelCheck => Self::ModelCheck,
             DialogAction::Overview if workspace.deck.is_some() => Self::Overview,
@@ -174,7 +174,7 @@ impl Dialog {
             Self::Earlier | Self::Menu { .. } | Self::Partition | Self::Share => Needs::Nothing,
             Self::Bugs
             | Self::Compare
-            | Self::GivenState
+            | Self::GivenState(_)
             | Self::Glossary { .. }
             | Self::Help
             | Self::ModelCheck
@@ -236,12 +236,17 @@ impl Dialogs {
             editor: EditorState::load(StorageArea::Local, StorageArea::Session),
             deck: DeckDraft::new(StorageArea::Local, StorageArea::Session),
             share: ShareState::default(),
-            model_check: ModelCheckState::Idle,
+            model_check: ModelCheckState::default(),
             experiment: ExperimentState::default(),
             pause: NewStop::default(),
             cards: OnceCell::new(),
             lessons: ByAddress::new(Vec::new()),
         }
+    }
+
+    /// Whether a draft is only in memory, because the storage is full or denied.
+    pub(crate) fn has_unsaved(&self) -> bool {
+        self.deck.is_unsaved || self.editor.has_unsaved()
     }
 
     /// Opens a dialog. If it replaces another one, it takes over the focus.
@@ -411,16 +416,16 @@ impl Dialogs {
                 };
                 ("Learn", "wide", body)
             }
-            Dialog::GivenState => return given_state::content(run, notice, intent),
+            Dialog::GivenState(text) => {
+                return given_state::content(run, text.clone(), notice, intent);
+            }
             Dialog::Glossary { query } => {
                 ("Glossary", "", html! { <Glossary query={query.clone()} {intent} /> })
             }
             Dialog::Help => {
                 ("Keyboard shortcuts", "", html! { <Help {single_keys} {arrows} {intent} /> })
             }
-            Dialog::ModelCheck => {
-                ("Model check", "", self.model_check.view(system, &data.frame, &intent))
-            }
+            Dialog::ModelCheck => ("Model check", "", self.model_check.view(pane, &intent)),
             Dialog::NewStop => ("Add a stop here", "", self.pause.view(pane, notice, intent)),
             Dialog::Overview => {
                 let open = workspace.deck.as_ref()?;

@@ -7,6 +7,7 @@ use scene::Scene;
 use sequence_diagram::{Export, Format};
 use strip::Density;
 
+use crate::features::caption::CaptionText;
 use crate::features::strip::Strips;
 use crate::pane::Pane;
 use crate::session::open_runs::OpenRuns;
@@ -39,6 +40,7 @@ pub(crate) fn deck(deck: &Deck, fx: &mut Effects) {
     fx.push(toml(if deck.title.is_empty() { "deck" } else { &deck.title }, deck::write(deck)));
 }
 
+/// Saves a file instead, if the talk is too long for a link.
 pub(crate) fn copy_deck_link(
     open_deck: &Deck,
     notes: SpeakerNotes,
@@ -48,8 +50,7 @@ pub(crate) fn copy_deck_link(
     if let Some(url) = workspace.links.deck_url(open_deck, notes) {
         fx.push(Effect::Copy(url));
     } else {
-        deck(open_deck, fx);
-        fx.notify("The talk is too long for a link, so it is saved as a file");
+        deck(&notes.copy_of(open_deck), fx);
     }
 }
 
@@ -61,18 +62,26 @@ pub(crate) fn copy_metrics(runs: &OpenRuns, fx: &mut Effects) {
 /// The active run's picture and caption as an SVG document.
 pub(crate) fn picture(workspace: &Workspace, theme: &Theme, footer: BelowStage) -> String {
     let (scene, view) = shown_scene(workspace);
-    let frame = &workspace.pane().data.frame;
-    let (caption, time) = (&frame.narration.headline, seconds(workspace.pane().position().at_us));
+    let caption = &shown_caption(workspace);
+    let time = seconds(workspace.pane().position().at_us);
     paint_with_caption(&scene, &view.arrange(&scene, PICTURE_SIZE), theme, (caption, &time), footer)
 }
 
 /// The same as the poster of an embed.
 pub(crate) fn poster(workspace: &Workspace) -> String {
     let (scene, view) = shown_scene(workspace);
-    let caption = &workspace.pane().data.frame.narration.headline;
-    embed_poster::of_picture(caption, &mut |size| {
+    embed_poster::of_picture(&shown_caption(workspace), &mut |size| {
         paint(&scene, &view.arrange(&scene, size), &Theme::LIGHT)
     })
+}
+
+fn shown_caption(workspace: &Workspace) -> String {
+    let text = workspace.caption_row().text;
+    if let CaptionText::Pair(_) = text {
+        // The picture has only one of the two runs.
+        return workspace.pane().data.frame.narration.headline.to_string();
+    }
+    text.announcement()
 }
 
 fn shown_scene(workspace: &Workspace) -> (Scene, MainView) {
@@ -147,7 +156,19 @@ pub(super) fn slug(title: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::slug;
+    use super::*;
+    use crate::test_support::workspace;
+
+    #[test]
+    fn picture_and_poster_have_the_question_on_screen() {
+        let page = workspace("#deck=raft&slide=tied-vote&stop=2");
+        let CaptionText::Question(question) = page.caption_row().text else {
+            panic!("no question")
+        };
+        let question = render::svg::escape(&question);
+        assert!(picture(&page, &Theme::LIGHT, BelowStage::Nothing).contains(&*question));
+        assert!(poster(&page).contains(&question[..20]));
+    }
 
     #[test]
     fn slug_is_safe_file_name() {

@@ -59,6 +59,13 @@ impl SharedDraft {
         result
     }
 
+    /// Stores an edit of a text that is not the current version, as another version.
+    pub(crate) fn edit_version(&self, store: &impl Store, before: &str, text: &str) {
+        if before != text && self.store_version(store, text) {
+            self.remove_version(store, before);
+        }
+    }
+
     /// Makes sure that the storage has this text, as the current version or another one.
     pub(crate) fn preserve(&self, store: &impl Store, text: &str) -> bool {
         store.read(&self.key).is_some_and(|current| current == text)
@@ -110,6 +117,7 @@ impl SharedDraft {
         if !is_kept || !store.write(&self.key, text) {
             return SaveResult::Failed;
         }
+        store.protect();
         text.clone_into(&mut self.base);
         if conflicting.is_some() { SaveResult::Conflict } else { SaveResult::Stored }
     }

@@ -44,6 +44,14 @@ pub(crate) fn is_exercise(file: &SourceFile) -> bool {
 
 /// Whether a file is JavaScript, by its name.
 pub(crate) fn is_code(file: &SourceFile) -> bool {
+    has_extension(file, ["js", "cjs", "mjs"])
+}
+
+pub(crate) fn is_typescript(file: &SourceFile) -> bool {
+    has_extension(file, ["ts", "cts", "mts"])
+}
+
+fn has_extension(file: &SourceFile, extensions: [&str; 3]) -> bool {
     let extension = file.name.rsplit('.').next().unwrap_or_default();
-    ["js", "cjs", "mjs"].iter().any(|it| it.eq_ignore_ascii_case(extension))
+    extensions.iter().any(|it| it.eq_ignore_ascii_case(extension))
 }

@@ -22,6 +22,21 @@ pub(crate) fn isolated_plain(text: &str) -> String {
     }
 }
 
+/// A line of Synod's own with names in it. A name that runs from right to left would otherwise take
+/// the numbers and signs after it to its other side.
+pub(crate) fn with_names_in_place(line: &str) -> String {
+    let is_name = |word: &str| direction(word) == Direction::RightToLeft;
+    let mut text = String::new();
+    let mut words = line.split_inclusive(' ').peekable();
+    while let Some(word) = words.next() {
+        let name = word.trim_end_matches(|last: char| last == ' ' || last.is_ascii_punctuation());
+        let after = &word[name.len()..];
+        let goes_on = after == " " && words.peek().is_some_and(|next| is_name(next));
+        text.extend([name, if is_name(name) && !goes_on { "\u{200e}" } else { "" }, after]);
+    }
+    text
+}
+
 /// Like [`isolated`], with addresses as links. They open in a new tab, so a talk keeps its place.
 pub(crate) fn with_links(text: &str) -> Html {
     let piece = |piece| match piece {
@@ -40,4 +55,13 @@ pub(crate) fn with_links(text: &str) -> Html {
         },
     };
     html! { <span dir={dir(text)}>{ for web_links::split(text).into_iter().map(piece) }</span> }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn name_ends_before_a_number() {
+        let line = super::with_names_in_place("on תל אביב: 0 entries from القاهرة 3 times");
+        assert_eq!(line, "on תל אביב\u{200e}: 0 entries from القاهرة\u{200e} 3 times");
+    }
 }

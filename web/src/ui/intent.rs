@@ -180,7 +180,7 @@ fn server_index(press: &KeyPress) -> Option<usize> {
 /// Whether the focused element handles this key itself.
 fn is_used_by_element(press: &KeyPress) -> bool {
     match press.focus {
-        Focus::Field => press.key != "Escape",
+        Focus::Field => !matches!(press.key.as_str(), "Escape" | "F8"),
         Focus::Button => press.key == " ",
         Focus::Tab | Focus::Select => {
             matches!(press.key.as_str(), " " | "ArrowLeft" | "ArrowRight" | "Home" | "End")

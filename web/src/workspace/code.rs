@@ -75,6 +75,9 @@ pub(crate) trait Workbench: WorkbenchView {
 
     fn is_checking(&self) -> bool;
 
+    /// Whether some code is only in memory, because the storage is full or denied.
+    fn has_unsaved(&self) -> bool;
+
     fn update_checks(&mut self, progress: JobProgress, workspace: &mut Workspace, fx: &mut Effects);
 }
 

@@ -62,7 +62,7 @@ impl HistoryEntry {
 /// A [`HistoryEntry`] that is ready to be restored.
 #[derive(PartialEq)]
 pub(crate) struct ParsedEntry {
-    link: Link,
+    pub(crate) link: Link,
     /// The runs, if the link does not have them.
     runs: Option<Link>,
     is_playing: bool,

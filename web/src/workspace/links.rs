@@ -1,6 +1,5 @@
 //! Writes the addresses of this page, and checks the digests in a link.
 
-use catalog::decks::has_private_notes;
 use catalog::links::{Link, Links};
 use run_format::deck::Deck;
 
@@ -27,11 +26,7 @@ impl PageLinks {
 
     /// The URL of a deck for someone else. `None` if the deck is too long for a link.
     pub(crate) fn deck_url(&self, deck: &Deck, notes: SpeakerNotes) -> Option<String> {
-        let link = if notes == SpeakerNotes::Omitted && has_private_notes(deck) {
-            self.encoder.to_deck(&deck.clone().for_audience())?
-        } else {
-            self.encoder.to_deck(deck)?
-        };
+        let link = self.encoder.to_deck(&notes.copy_of(deck))?;
         Some(self.url(&format!("#{link}")))
     }
 

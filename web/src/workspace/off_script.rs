@@ -109,6 +109,9 @@ impl Workspace {
             }
             return;
         }
+        if self.pane().run.is_as_checked() {
+            return fx.notify("These steps belong to the check. Only your own can be undone");
+        }
         self.session.change(RunEdit::Undo, fx);
         self.restore_answers(fx);
     }

@@ -4,14 +4,14 @@ use catalog::decks::{Moment, Runs};
 use catalog::links::{Link, LinkContent};
 use catalog::playground::given;
 use run_format::SavedRun;
-use view_model::{Warning, WarningKind};
+use run_format::file::DoubtfulState;
 
 use super::Workspace;
 use super::restart::{FieldError, Restart, fit_captions};
 use crate::features::deck::OpenDeck;
 use crate::pane::run::{self, Origin, Run};
 use crate::ui::effect::{Derived, Effect, Effects};
-use crate::ui::intent::{DialogAction, Intent, Tab, WorkbenchIntent};
+use crate::ui::intent::{DialogAction, Intent, Tab, ToolIntent, WorkbenchIntent};
 use crate::ui::notice::{LoadError, Notice};
 
 pub(super) const NO_STORED_DECK: &str = "This deck is too long for a link. Open its file instead";
@@ -173,9 +173,28 @@ impl Workspace {
 
     /// Opens a link or file, and closes the dialog on success.
     pub(crate) fn open_text(&mut self, text: &str, fx: &mut Effects) {
-        if self.follow_link(&Link::parse(text), fx).is_ok() {
+        let link = Link::parse(text);
+        if let LinkContent::Unreadable(file) = &link.content
+            && let Some(state) = file.doubtful_state()
+            && self.ask_about(state, fx).is_ok()
+        {
+            return;
+        }
+        if self.follow_link(&link, fx).is_ok() {
             fx.push(Effect::CloseDialog);
         }
+    }
+
+    /// Opens the playground of a file's system, and there the question about its given state.
+    fn ask_about(&mut self, state: DoubtfulState, fx: &mut Effects) -> Result<(), String> {
+        let mut start =
+            SavedRun { names: state.names, ..catalog::playground::start(&state.system)? };
+        given::hooks(&start).ok_or("This system has no given state")?;
+        catalog::drop_unused_names(&mut start);
+        self.enter_playground(start, fx)?;
+        // The dialog that has opened the file closes first.
+        fx.push(Effect::SendLater(100, Intent::Tool(ToolIntent::AskAboutState(state.text))));
+        Ok(())
     }
 
     /// Opens a link or a file for a reader, who starts a built-in scenario at its first caption.
@@ -211,6 +230,10 @@ impl Workspace {
                 // The rules stay open from one playground to the next.
                 self.view.rules.is_open =
                     options.rules || self.playground().is_some() && self.view.rules.is_open;
+                // An experiment is written for a new run, and not for one that the user has left.
+                if let (Some(_), Some(listing)) = (experiment, catalog::listing(name)) {
+                    self.playgrounds.forget(listing.name);
+                }
                 self.open_playground(name, fx).map_err(|cause| report(failure(cause), fx))?;
                 if options.arrangement.is_some() {
                     self.view.pin_arrangement(options.arrangement);
@@ -240,9 +263,6 @@ impl Workspace {
                 fx.push(Effect::SendLater(0, Intent::of(DialogAction::DeckEditor)));
             }
         }
-        let doubts = link.warnings.iter().cloned();
-        let doubts = doubts.map(|message| Warning { kind: WarningKind::ChangedValue, message });
-        self.session.runs.active.run.warnings.extend(doubts);
         self.links.report_divergence(link, fx);
         Ok(())
     }

@@ -3,7 +3,7 @@
 use catalog::decks::Runs;
 use playback::{OpenError, Simulation};
 use run_format::check::RunField::SettingValue;
-use run_format::{ClockMode, SavedRun, alias};
+use run_format::{Action, ClockMode, SavedRun, alias};
 use view_model::{Bug, SettingForm};
 
 use crate::features::deck::OpenDeck;
@@ -102,7 +102,11 @@ pub(super) fn fit_captions(
         let SavedRun { script, about, questions, expect, .. } = written.clone();
         *changed = SavedRun { script, about, questions, expect, ..changed.clone() };
     }
-    catalog::keep_true_captions(&written, changed)
+    let has_lost_captions = catalog::keep_true_captions(&written, changed);
+    if written.script.iter().any(Action::is_stop) {
+        catalog::stop_at_violation(changed);
+    }
+    has_lost_captions
 }
 
 /// Whether all captions and questions of a run are those of the original, and none is reworded.
@@ -158,5 +162,19 @@ mod tests {
         ] {
             assert_eq!(restart.of(page.pane()).unwrap(), expected);
         }
+    }
+
+    #[test]
+    fn story_with_an_injected_bug_ends_on_its_violation() {
+        let (mut page, fx) = (workspace("#scenario=election-restriction"), &mut Effects::default());
+        let written = page.pane().run.saved.script.clone();
+        let bug = page.pane().run.system.bugs.iter().find(|bug| bug.name == "logs-not-compared");
+        page.restart(&Restart::Bug(bug), fx);
+        let simulation = &mut page.session.runs.active.run.simulation;
+        catalog::decks::seek_scripted_stop(simulation, usize::MAX);
+        assert!(simulation.frame(scene::Window::default()).violation.is_some());
+        page.session.refresh_frames();
+        page.restart(&Restart::Bug(None), fx);
+        assert_eq!(page.pane().run.saved.script, written);
     }
 }

@@ -22,7 +22,7 @@ impl Workspace {
     ) {
         self.replaced = Some(self.history_entry());
         self.playgrounds.leave(&self.session, Origin::Scenario);
-        let link = self.links.encoder.to_deck(&deck);
+        let link = self.links.encoder.to_deck(&decks::for_audience(&deck));
         allow_built_in_code(&deck);
         if let Some(cursor) =
             cursor.as_mut().filter(|_| self.environment.host == Some(Host::Figure))

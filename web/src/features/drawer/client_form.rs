@@ -99,10 +99,10 @@ fn StoreForm(props: &StoreFormProps) -> Html {
     let choose = |field| change(field).reform(|event: Event| events::input_value(&event));
     let edit = |field| change(field).reform(|event: InputEvent| events::input_value(&event));
     let command = draft.command(&props.client);
-    let to_send = command.clone();
+    let (latest, client) = (draft.clone(), props.client.clone());
     let onsubmit = props.intent.reform(move |event: SubmitEvent| {
         event.prevent_default();
-        Intent::Fault(FaultIntent::SendCommand(to_send.clone()))
+        Intent::Fault(FaultIntent::SendCommand(latest.command(&client)))
     });
     let field = |label: &'static str, value: &str, oninput: Callback<InputEvent>| {
         html! {

@@ -94,10 +94,11 @@ pub(super) fn CommandLine(props: &CommandLineProps) -> Html {
         }
     };
     let onsubmit = {
-        let (editor, text, intent) = (editor.clone(), text.clone(), props.intent.clone());
+        let (editor, error, intent) = (editor.clone(), props.error.clone(), props.intent.clone());
         let client = props.client.clone();
         move |event: SubmitEvent| {
             event.prevent_default();
+            let text = editor.shown(error.as_ref()).to_owned();
             if !text.trim().is_empty() {
                 editor.set(LineEditor { text: text.clone(), ..(*editor).clone() }.sent());
                 intent.emit(Intent::Fault(FaultIntent::SendCommand(format!(

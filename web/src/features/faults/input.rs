@@ -58,13 +58,13 @@ mod tests {
 
     #[test]
     fn console_warns_of_changed_value() {
-        let mut session = workspace("#scenario=election").session;
-        session.seek(Seek::NextStop, &mut Effects::default());
-        for (command, is_warned) in [("c1 set /a 'two 7'", false), ("c1 set /a two 7", true)] {
+        let mut session = workspace("#play=etcd").session;
+        session.seek(Seek::To(3_000_000), &mut Effects::default());
+        for (command, is_warned) in [("c1 lease grant 9", false), ("c2 lease grant 1", true)] {
             let fx = &mut Effects::default();
             FaultIntent::SendCommand(command.to_owned()).apply(&mut session, fx);
             assert_eq!(session.runs.active.command_error, None);
-            assert_eq!(last_notice(fx).is_some_and(|text| text.contains("set -v 7")), is_warned);
+            assert_eq!(last_notice(fx).is_some_and(|text| text.contains("grant 2s")), is_warned);
         }
     }
 }

@@ -1,6 +1,5 @@
 //! The few actions that the simple player offers for whatever is selected.
 
-use scene::ActorId;
 use system_api::Act;
 use view_model::{Inspection, MenuAction, Selection, Verbs};
 use yew::{
@@ -23,17 +22,11 @@ pub(crate) const REQUEST_FIELD: &str = "verb-text";
 /// The most fields of a message that are named beside its actions.
 const FIELDS_MAX: usize = 6;
 
-/// The actions on the selection of a pane, followed by the button `last`. Letters go to the field
-/// of the node `typing_for`.
-pub(crate) fn view(
-    pane: &Pane,
-    typing_for: Option<ActorId>,
-    last: Html,
-    intent: &Callback<Intent>,
-) -> Option<Html> {
+/// The actions on the selection of a pane, followed by the button `last`.
+pub(crate) fn view(pane: &Pane, last: Html, intent: &Callback<Intent>) -> Option<Html> {
     let actions = &pane.data.actions;
     let buttons = match pane.selection.as_ref()? {
-        Selection::Actor(_) => of_node(pane, typing_for, intent),
+        Selection::Actor(_) => of_node(pane, intent),
         Selection::Link(..) => quick_actions(actions, &["cut", "slow"], intent),
         Selection::Packet(_) => html! {
             <>
@@ -84,7 +77,7 @@ fn message(inspection: &Inspection) -> Html {
     }
 }
 
-fn of_node(pane: &Pane, typing_for: Option<ActorId>, intent: &Callback<Intent>) -> Html {
+fn of_node(pane: &Pane, intent: &Callback<Intent>) -> Html {
     let (actions, verbs) = (&pane.data.actions, &pane.data.verbs);
     let queue = pane.data.layout.tree.as_ref().and_then(|_| candidate_button(pane, intent));
     let is_candidate = queue.is_some() && is_candidate(pane);
@@ -109,15 +102,9 @@ fn of_node(pane: &Pane, typing_for: Option<ActorId>, intent: &Callback<Intent>) 
         || pane.run.simulation.playground().is_some()
         || pane.run.origin == Origin::EditedSlide;
     let lit = if let Some(Act::Press(_, verb)) = pane.lit { Some(verb) } else { None };
-    // A field invites typing, so it is not shown while letters are shortcuts, of which X crashes.
-    let field = match (typing_for == pane.selected_actor(), is_client) {
-        (true, _) => Field::Shown,
-        (false, true) => Field::ShownOnFocus,
-        (false, false) => Field::Absent,
-    };
     let form = html! {
         if has_verbs && !verbs.actions.is_empty() {
-            <VerbForm verbs={Verbs::clone(verbs)} {field} {lit} intent={intent.clone()} />
+            <VerbForm verbs={Verbs::clone(verbs)} {lit} intent={intent.clone()} />
         }
     };
     if has_verbs && is_client {
@@ -127,19 +114,9 @@ fn of_node(pane: &Pane, typing_for: Option<ActorId>, intent: &Callback<Intent>) 
     }
 }
 
-/// Whether the field for a request is on screen.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Field {
-    Shown,
-    /// Tab reaches it.
-    ShownOnFocus,
-    Absent,
-}
-
 #[derive(Properties, PartialEq)]
 struct VerbFormProps {
     verbs: Verbs,
-    field: Field,
     /// The verb of the button that **Show me** points at.
     lit: Option<&'static str>,
     intent: Callback<Intent>,
@@ -147,49 +124,53 @@ struct VerbFormProps {
 
 /// The verbs of a node with their field. Enter performs the first.
 #[function_component]
-fn VerbForm(VerbFormProps { verbs, field, lit, intent }: &VerbFormProps) -> Html {
+fn VerbForm(VerbFormProps { verbs, lit, intent }: &VerbFormProps) -> Html {
     let typed = use_state(|| None::<String>);
-    let text = typed.as_deref().or(verbs.example).unwrap_or_default().to_owned();
-    let intent_of = |action: &MenuAction| {
-        Intent::Fault(FaultIntent::Verb { command: action.command.clone(), text: text.clone() })
+    let example = verbs.example.unwrap_or_default();
+    // A key and Enter can come between two renders, so the text is read when it is sent.
+    let text = {
+        let typed = typed.clone();
+        move || typed.as_deref().unwrap_or(example).to_owned()
     };
-    let first = intent_of(&verbs.actions[0]);
-    let is_valid = Verbs::fill(&verbs.actions[0].command, &text).is_ok();
-    let onsubmit = intent.reform(move |event: SubmitEvent| {
-        event.prevent_default();
-        // Space should pause again. A text with a mistake keeps the focus, to be corrected.
-        if is_valid {
-            document::focus(SELECTION_BUTTONS);
-        }
-        first.clone()
-    });
+    let onsubmit = {
+        let (command, text) = (verbs.actions[0].command.clone(), text.clone());
+        intent.reform(move |event: SubmitEvent| {
+            event.prevent_default();
+            // Space should pause again. A text with a mistake keeps the focus, to be corrected.
+            if Verbs::fill(&command, &text()).is_ok() {
+                document::focus(SELECTION_BUTTONS);
+            }
+            Intent::Fault(FaultIntent::Verb { command: command.clone(), text: text() })
+        })
+    };
     let button = |(index, action): (usize, &MenuAction)| {
-        let pressed = intent_of(action);
+        let (command, text) = (action.command.clone(), text.clone());
+        let send =
+            move |_| Intent::Fault(FaultIntent::Verb { command: command.clone(), text: text() });
         let is_default = index == 0 && verbs.example.is_some() && lit.is_none();
         let light = (*lit == Some(&action.verb)).then_some("is-lit");
         html! {
             <button
                 type="button"
                 class={classes!("button", is_default.then_some("primary"), light)}
-                onclick={intent.reform(move |_| pressed.clone())}
+                onclick={intent.reform(send)}
             >
                 { action.label.clone() }
             </button>
         }
     };
-    let fold = (*field == Field::ShownOnFocus).then_some("is-folded");
     let oninput = move |event: InputEvent| typed.set(Some(events::input_value(&event)));
     html! {
         <form class="verb-form" {onsubmit}>
-            if let Some(example) = verbs.example.filter(|_| *field != Field::Absent) {
+            if let Some(example) = verbs.example {
                 <input
                     id={REQUEST_FIELD}
-                    class={classes!("field", fold)}
+                    class="field"
                     aria-label={format!("What to send, such as {example}")}
                     autocomplete="off"
                     autocapitalize="off"
                     spellcheck="false"
-                    value={text.clone()}
+                    value={text()}
                     {oninput}
                     onfocus={|event: FocusEvent| events::select_text(&event)}
                 />

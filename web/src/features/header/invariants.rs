@@ -3,24 +3,35 @@
 use view_model::{Frame, InvariantState, InvariantStatus};
 use yew::{Callback, Html, html};
 
+use crate::pane::run::Finding;
 use crate::ui::intent::Intent;
 use crate::ui::menu::Menu;
 use crate::ui::widgets::glossary_term;
 
-pub(super) fn badge(menu: &Menu, frame: &Frame, intent: &Callback<Intent>) -> Html {
+pub(super) fn badge(
+    menu: &Menu,
+    frame: &Frame,
+    finding: Option<Finding>,
+    intent: &Callback<Intent>,
+) -> Html {
     let all = &frame.invariants;
     let violated: Vec<&InvariantStatus> =
         all.iter().filter(|it| it.state == InvariantState::Violated).collect();
-    let (class, icon, text) = match violated[..] {
-        [] => ("badge is-good", "✓", format!("{} invariants hold", all.len())),
-        [one] => ("badge is-bad", "!", format!("{} violated", one.name)),
-        _ => ("badge is-bad", "!", format!("{} invariants violated", violated.len())),
+    // A narrow header has room only for the icon and one word.
+    let (class, icon, word, text) = match (&violated[..], finding) {
+        ([], None) => ("badge is-good", "✓", "", format!("{} invariants hold", all.len())),
+        ([], Some(Finding::FailedCheck)) => {
+            ("badge is-bad", "!", "Failed", "Check failed".to_owned())
+        }
+        ([], Some(Finding::NoVerdict)) => ("badge is-doubt", "?", "", "No verdict".to_owned()),
+        ([one], _) => ("badge is-bad", "!", "Violation", format!("{} violated", one.name)),
+        _ => ("badge is-bad", "!", "Violation", format!("{} invariants violated", violated.len())),
     };
     let label = html! {
         <>
             <span aria-hidden="true">
                 { icon }
-                if !violated.is_empty() { <span class="narrow-only">{ "Violation" }</span> }
+                if !word.is_empty() { <span class="narrow-only">{ word }</span> }
             </span>
             <span class="badge-text">{ text }</span>
         </>

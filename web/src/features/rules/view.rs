@@ -5,6 +5,7 @@ use yew::{Callback, Html, Properties, classes, function_component, html};
 
 use super::Content;
 use crate::base::ByAddress;
+use crate::ui::author_text::with_names_in_place;
 use crate::ui::intent::{Intent, ViewIntent};
 use crate::ui::widgets::citation;
 
@@ -99,7 +100,7 @@ fn line(line: &CodeLine, props: &RulesProps) -> Html {
                 }
             </div>
             if props.offers_examples && bug.is_none() { { examples(line, &props.content) } }
-            if let Some(values) = values { <p class="rule-values">{ values }</p> }
+            if let Some(values) = values { <p class="rule-values">{ with_names_in_place(&values) }</p> }
         </li>
     }
 }

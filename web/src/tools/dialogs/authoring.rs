@@ -223,7 +223,11 @@ fn locate(cause: Option<impl Into<DeckError>>, reported: String) -> (usize, Stri
 
 /// The line of an error, if it has one, and its message without the line.
 pub(super) fn line_and_message(error: &DeckError) -> Option<(usize, String)> {
-    let FileError::Invalid { line, message } = &error.cause else { return None };
+    let (FileError::Invalid { line, message } | FileError::Doubt { line, message, .. }) =
+        &error.cause
+    else {
+        return None;
+    };
     let slide = error.slide.map(|slide| format!(" (slide {slide})")).unwrap_or_default();
     Some((*line, format!("{message}{slide}")))
 }

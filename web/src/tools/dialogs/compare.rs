@@ -148,10 +148,10 @@ fn SettingPicker(props: &SettingPickerProps) -> Html {
     let oninput = set_value.reform(|event: InputEvent| events::input_value(&event));
     let onchange = set_value.reform(|event: Event| events::input_value(&event));
     let onsubmit = {
-        let (intent, key, value) = (props.intent.clone(), form.key.clone(), value.clone());
+        let (intent, key) = (props.intent.clone(), form.key.clone());
         move |event: SubmitEvent| {
             event.prevent_default();
-            let values = vec![(key.clone(), value.clone())];
+            let values = vec![(key.clone(), events::value_of("rival-value"))];
             intent.emit(Intent::Comparison(ComparisonIntent::Compare(Variation::Settings(values))));
         }
     };

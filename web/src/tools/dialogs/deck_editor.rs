@@ -27,7 +27,7 @@ pub(crate) use self::run_buttons::run_buttons;
 pub(crate) use self::slide_sync::start_new_run;
 use self::slide_sync::system_of_new_run;
 use super::limited_text::LimitedText;
-use super::share::notes_switch;
+use super::share::{notes_switch, own_copy_hint, send_file_button};
 use crate::base::ByAddress;
 use crate::tools::slide_files::SlideFiles;
 use crate::tools::versions::version_list;
@@ -76,6 +76,7 @@ impl DeckDraft {
                 ) }
                 <div class="button-row deck-file">
                     { button_enabled_if(has_slides, ExportAction::SaveDeck, "quiet", intent) }
+                    { own_copy_hint(deck) }
                     { button(ToolAction::DeckAsText, "quiet", intent) }
                     <button
                         type="button"
@@ -128,9 +129,10 @@ impl DeckDraft {
                                 value={link}
                             />
                         } else {
-                            <p class="hint">{ "Too long for a link. Send it as a file." }</p>
+                            <p class="hint">{ "Too long for a link." }</p>
+                            { send_file_button(ExportAction::CopyDeckLink, intent) }
                         }
-                        <SlideFiles deck={ByAddress::new(deck)} {link} />
+                        <SlideFiles deck={ByAddress::new(self.notes_in_link.copy_of(&deck))} {link} />
                     }
                 </div>
             </div>

@@ -80,7 +80,7 @@ impl Dialogs {
             }
             DialogAction::GivenState => {
                 fx.push(Effect::Notify(None));
-                self.open = Some(Dialog::GivenState);
+                self.open = Some(Dialog::GivenState(None));
             }
             DialogAction::Share => self.open_share(workspace, fx),
             DialogAction::QrCode => self.open_qr_code(workspace, fx),
@@ -121,7 +121,11 @@ impl Dialogs {
                 let deck = self.current_deck(workspace);
                 export::copy_deck_link(&deck, self.deck.notes_in_link, workspace, fx);
             }
-            ExportAction::SaveDeck => export::deck(&self.current_deck(workspace), fx),
+            ExportAction::SaveDeck => {
+                let to_send =
+                    self.share.talk_to_send().filter(|_| self.open == Some(Dialog::Share));
+                export::deck(&to_send.unwrap_or_else(|| self.current_deck(workspace)), fx);
+            }
             ExportAction::CopyLink => self.share.copy_link(fx),
             ExportAction::SaveFile => self.save_file(workspace, fx),
             ExportAction::SavePng => self.save_picture(Image::Png, workspace, theme, fx),
@@ -241,12 +245,18 @@ impl Dialogs {
                 Err(error) => fx.notify(error),
             },
             ToolIntent::StartFrom(rows) => workspace.start_from(&rows, fx),
+            ToolIntent::AskAboutState(text) => self.open = Some(Dialog::GivenState(Some(text))),
             ToolIntent::ShowHow(scenario) => {
                 let view = system_api::ThumbnailView::Cluster;
                 workspace.start_scenario(Runs { first: *scenario, second: None, view }, fx);
             }
             ToolIntent::Scenario(index) => self.open_scenario(index, workspace, fx),
-            ToolIntent::ModelCheck(request) => self.model_check.start(*request, fx),
+            ToolIntent::EditModelCheck(request) => {
+                self.model_check.edit(*request, workspace.pane())
+            }
+            ToolIntent::ModelCheck(request) => {
+                self.model_check.start(*request, workspace.pane(), fx)
+            }
             ToolIntent::Experiment(request) => self.experiment.start(*request, fx),
             ToolIntent::EditText(text) => self.editor.edit(text, fx),
             ToolIntent::DraftVersion(intent) => {

@@ -4,10 +4,11 @@ use catalog::job::{JobProgress, Request};
 use catalog::model_check::{
     ModelCheckProgress, ModelCheckRequest, Verdict, describe_expected, describe_missed_bug,
 };
-use view_model::{Bug, Frame};
+use view_model::Bug;
 use yew::{Callback, Html, SubmitEvent, html};
 
-use crate::pane::run::{Origin, Run, System};
+use crate::pane::Pane;
+use crate::pane::run::{Origin, Run};
 use crate::ports::events::value_of;
 use crate::ui::effect::{Effect, Effects, JobKind};
 use crate::ui::intent::{Intent, RunIntent, ToolAction, ToolIntent};
@@ -26,8 +27,19 @@ const BOUNDS: [Field; 4] = [
     ("seek-states", "State limit", "About 10 million by default"),
 ];
 
-/// The state of the latest model check.
-pub(crate) enum ModelCheckState {
+/// The form, and the latest check. A result is shown only below the form that has asked for it.
+#[derive(Default)]
+pub(crate) struct ModelCheckState {
+    form: ModelCheckRequest,
+    /// The bug of the run for which the form was filled in.
+    bug_of_run: Option<&'static str>,
+    checked: ModelCheckRequest,
+    check: Check,
+}
+
+#[derive(Default)]
+enum Check {
+    #[default]
     Idle,
     Failed(String),
     Started {
@@ -42,7 +54,7 @@ pub(crate) enum ModelCheckState {
 
 /// The bug of a model check, and where to see it if the check does not find it.
 #[derive(Clone, Copy)]
-pub(crate) struct InjectedBug {
+struct InjectedBug {
     bug: &'static Bug,
     /// The name of a scenario that shows it.
     example: Option<&'static str>,
@@ -77,23 +89,29 @@ impl InjectedBug {
 }
 
 impl ModelCheckState {
+    pub(crate) fn edit(&mut self, form: ModelCheckRequest, pane: &Pane) {
+        (self.form, self.bug_of_run) = (form, pane.data.frame.bug.map(|bug| bug.name));
+    }
+
     /// Starts a model check, and cancels a running one.
-    pub(crate) fn start(&mut self, request: ModelCheckRequest, fx: &mut Effects) {
-        *self = request.describe_bounds().map_or_else(Self::Failed, |bounds| {
+    pub(crate) fn start(&mut self, request: ModelCheckRequest, pane: &Pane, fx: &mut Effects) {
+        self.edit(request.clone(), pane);
+        self.checked = request.clone();
+        self.check = request.describe_bounds().map_or_else(Check::Failed, |bounds| {
             let injected = InjectedBug::of(&request);
             fx.push(Effect::StartJob(JobKind::ModelCheck, Request::ModelCheck(request)));
-            Self::Started { bounds, injected, progress: None, is_running: true }
+            Check::Started { bounds, injected, progress: None, is_running: true }
         });
     }
 
     pub(crate) const fn is_running(&self) -> bool {
-        matches!(self, Self::Started { is_running: true, .. })
+        matches!(self.check, Check::Started { is_running: true, .. })
     }
 
     pub(crate) fn update(&mut self, update: JobProgress) {
-        match (update, &mut *self) {
-            (JobProgress::Failed(error), _) => *self = Self::Failed(error),
-            (JobProgress::ModelCheck(latest), Self::Started { progress, is_running, .. }) => {
+        match (update, &mut self.check) {
+            (JobProgress::Failed(error), _) => self.check = Check::Failed(error),
+            (JobProgress::ModelCheck(latest), Check::Started { progress, is_running, .. }) => {
                 *is_running = latest.verdict.is_none();
                 *progress = Some(latest);
             }
@@ -102,20 +120,36 @@ impl ModelCheckState {
     }
 
     pub(crate) const fn stop(&mut self) {
-        if let Self::Started { is_running, .. } = self {
+        if let Check::Started { is_running, .. } = &mut self.check {
             *is_running = false;
         }
     }
 
+    /// The form as the user has left it, unless the run has since got another system or bug.
+    fn form_for(&self, pane: &Pane) -> ModelCheckRequest {
+        let (system, injected) = (pane.run.system, pane.data.frame.bug);
+        if self.form.system == system.name && self.bug_of_run == injected.map(|bug| bug.name) {
+            return self.form.clone();
+        }
+        let bug = injected.or_else(|| system.bugs.iter().find(|bug| bug.found_by_model_check));
+        let bug = bug.map_or("", |bug| bug.name).to_owned();
+        ModelCheckRequest { system: system.name.to_owned(), bug, ..ModelCheckRequest::default() }
+    }
+
+    /// A check that still runs stays in view, so that it can be stopped.
+    fn shows_result(&self, form: &ModelCheckRequest) -> bool {
+        self.checked == *form || self.is_running()
+    }
+
     /// Opens the counterexample, or else the first expected violation, as a scenario with captions.
     pub(crate) fn open_counterexample(&self, workspace: &mut Workspace, fx: &mut Effects) {
-        let Self::Started { progress: Some(progress), .. } = self else { return };
+        let Check::Started { progress: Some(progress), .. } = &self.check else { return };
         let counterexample = match (&progress.verdict, &progress.expected) {
             (Some(Verdict::Violated(found)), _) => found,
             (_, Some((_, expected))) => expected,
             _ => return,
         };
-        let result = Run::open(counterexample.run(workspace.pane().run.system.name), Origin::Page)
+        let result = Run::open(counterexample.run(&self.checked.system), Origin::Page)
             .and_then(|run| {
                 playback::captioned_scenario(run.simulation.timeline()).map_err(|it| it.to_string())
             })
@@ -125,15 +159,19 @@ impl ModelCheckState {
         }
     }
 
-    pub(super) fn view(&self, system: System, frame: &Frame, intent: &Callback<Intent>) -> Html {
-        let onsubmit = intent.reform(move |event: SubmitEvent| {
-            event.prevent_default();
+    pub(super) fn view(&self, pane: &Pane, intent: &Callback<Intent>) -> Html {
+        let (system, frame) = (pane.run.system, &pane.data.frame);
+        let form = self.form_for(pane);
+        let read_form = move || {
             let [servers, crashes, drops, states] = BOUNDS.map(|(id, ..)| value_of(id));
             let (system, bug, invariant) =
                 (system.name.to_owned(), value_of(BUG.0), value_of(INVARIANT.0));
-            let request =
-                ModelCheckRequest { system, bug, invariant, servers, crashes, drops, states };
-            Intent::Tool(ToolIntent::ModelCheck(Box::new(request)))
+            Box::new(ModelCheckRequest { system, bug, invariant, servers, crashes, drops, states })
+        };
+        let oninput = intent.reform(move |_| Intent::Tool(ToolIntent::EditModelCheck(read_form())));
+        let onsubmit = intent.reform(move |event: SubmitEvent| {
+            event.prevent_default();
+            Intent::Tool(ToolIntent::ModelCheck(read_form()))
         });
         let findable = || system.bugs.iter().filter(|bug| bug.found_by_model_check);
         let mut invariants: Vec<&str> =
@@ -144,25 +182,34 @@ impl ModelCheckState {
                 invariants.push(invariant);
             }
         }
-        let invariants = invariants.into_iter().map(|name| option(name, name, "")).collect();
-        let selected_bug = frame.bug.or(findable().next()).map_or("", |bug| bug.name);
+        let invariants =
+            invariants.into_iter().map(|name| option(name, name, &form.invariant)).collect();
+        let bounds =
+            BOUNDS.into_iter().zip([&form.servers, &form.crashes, &form.drops, &form.states]);
         html! {
             <>
                 <p>
                     { "Explores every order of events in a small cluster, within bounds, and checks the invariants in each state. The search is breadth-first, so it finds a shortest counterexample." }
                 </p>
-                <form class="settings" {onsubmit}>
+                <form class="settings" {oninput} {onsubmit}>
                     { select(
                         BUG,
-                        option("", "None (correct protocol)", selected_bug),
-                        bug_options(system.bugs, selected_bug),
+                        option("", "None (correct protocol)", &form.bug),
+                        bug_options(system.bugs, &form.bug),
                     ) }
-                    { select(INVARIANT, option("", "All", ""), invariants) }
-                    { for BOUNDS.map(|(id, label, hint)| field(id, label, hint, html! {
-                        <input class="field" type="number" {id} min="0" placeholder="default" />
+                    { select(INVARIANT, option("", "All", &form.invariant), invariants) }
+                    { for bounds.map(|((id, label, hint), value)| field(id, label, hint, html! {
+                        <input
+                            class="field"
+                            type="number"
+                            {id}
+                            min="0"
+                            placeholder="default"
+                            value={value.clone()}
+                        />
                     })) }
                     <div class="button-row">
-                        if let Some(report) = self.report(intent) {
+                        if let Some(report) = self.report(intent).filter(|_| self.shows_result(&form)) {
                             <div class="model-check-progress" aria-live="polite">{ report }</div>
                         }
                         <button type="submit" class="button primary">
@@ -176,12 +223,12 @@ impl ModelCheckState {
     }
 
     fn report(&self, intent: &Callback<Intent>) -> Option<Html> {
-        let (bounds, injected, progress) = match self {
-            Self::Idle => return None,
-            Self::Failed(error) => {
+        let (bounds, injected, progress) = match &self.check {
+            Check::Idle => return None,
+            Check::Failed(error) => {
                 return Some(html! { <p class="dialog-notice" role="alert">{ error.clone() }</p> });
             }
-            Self::Started { bounds, injected, progress, .. } => {
+            Check::Started { bounds, injected, progress, .. } => {
                 (bounds, *injected, progress.as_ref())
             }
         };
@@ -201,7 +248,18 @@ impl ModelCheckState {
             None if self.is_running() => Html::default(),
             _ => nothing_found(injected, progress, intent),
         };
-        Some(html! { <>{ verdict }<p class="hint">{ bounds }</p><p class="hint">{ status }</p></> })
+        let system = catalog::listing(&self.checked.system)?.title;
+        let subject = match injected {
+            Some(injected) => format!("{system} with the bug “{}”.", injected.bug.label),
+            None => format!("{system} without a bug."),
+        };
+        Some(html! {
+            <>
+                { verdict }
+                <p class="hint">{ subject }{ " " }{ bounds }</p>
+                <p class="hint">{ status }</p>
+            </>
+        })
     }
 }
 
@@ -270,9 +328,13 @@ mod tests {
     #[test]
     fn counterexample_opens_as_scenario() {
         let (mut state, mut workspace, fx) =
-            (ModelCheckState::Idle, workspace(""), &mut Effects::default());
+            (ModelCheckState::default(), workspace(""), &mut Effects::default());
         let (system, bug) = ("raft".to_owned(), "half-quorum".to_owned());
-        state.start(ModelCheckRequest { system, bug, ..ModelCheckRequest::default() }, fx);
+        state.start(
+            ModelCheckRequest { system, bug, ..ModelCheckRequest::default() },
+            workspace.pane(),
+            fx,
+        );
         assert!(state.is_running());
         run_job(fx, |progress| state.update(progress));
         assert!(!state.is_running());
@@ -282,10 +344,14 @@ mod tests {
 
     #[test]
     fn deep_bug_offers_its_example() {
-        let (mut state, fx) = (ModelCheckState::Idle, &mut Effects::default());
+        let (mut state, fx) = (ModelCheckState::default(), &mut Effects::default());
         let (system, bug) = ("raft".to_owned(), "old-term-commit".to_owned());
-        state.start(ModelCheckRequest { system, bug, ..ModelCheckRequest::default() }, fx);
-        let ModelCheckState::Started { injected: Some(injected), .. } = state else {
+        state.start(
+            ModelCheckRequest { system, bug, ..ModelCheckRequest::default() },
+            workspace("").pane(),
+            fx,
+        );
+        let Check::Started { injected: Some(injected), .. } = state.check else {
             panic!("the check has a bug");
         };
         assert_eq!(injected.example, Some("old-term-entry-broken"));
@@ -293,8 +359,21 @@ mod tests {
 
     #[test]
     fn invalid_request_starts_no_worker() {
-        let (mut state, mut fx) = (ModelCheckState::Idle, Effects::default());
-        state.start(ModelCheckRequest::default(), &mut fx);
-        assert!(matches!(state, ModelCheckState::Failed(_)) && fx.queue.is_empty());
+        let (mut state, mut fx) = (ModelCheckState::default(), Effects::default());
+        state.start(ModelCheckRequest::default(), workspace("").pane(), &mut fx);
+        assert!(matches!(state.check, Check::Failed(_)) && fx.queue.is_empty());
+    }
+
+    #[test]
+    fn result_stays_with_its_form() {
+        let (raft, paxos) = (workspace("#play=raft"), workspace("#play=paxos"));
+        let mut state = ModelCheckState::default();
+        let with_bug = state.form_for(raft.pane());
+        let correct = ModelCheckRequest { bug: String::new(), ..with_bug.clone() };
+        state.start(correct.clone(), raft.pane(), &mut Effects::default());
+        state.stop();
+        assert!(state.form_for(raft.pane()) == correct && state.shows_result(&correct));
+        assert!(!state.shows_result(&with_bug));
+        assert!(!state.shows_result(&state.form_for(paxos.pane())));
     }
 }

@@ -60,10 +60,10 @@ fn RenameForm(RenameFormProps { entries, focused, notice, intent }: &RenameFormP
             </label>
         }
     };
-    let submitted = Vec::clone(&typed);
+    let latest = typed.clone();
     let onsubmit = intent.reform(move |event: SubmitEvent| {
         event.prevent_default();
-        Intent::Tool(ToolIntent::Rename(submitted.clone()))
+        Intent::Tool(ToolIntent::Rename(Vec::clone(&latest)))
     });
     html! {
         <form class="rename" {onsubmit}>

@@ -7,14 +7,14 @@ mod panels;
 mod tests;
 mod view;
 
-use catalog::decks::has_private_notes;
+use catalog::decks::{self, has_private_notes};
 use playback::OpensAt;
 use publish::embed_poster;
 use render::svg::BelowStage;
 use run_format::deck::link::parameter;
 use run_format::deck::{Deck, Slide};
 
-pub(super) use self::view::notes_switch;
+pub(super) use self::view::{notes_switch, own_copy_hint, send_file_button};
 use crate::base::ByAddress;
 use crate::tools::export;
 use crate::ui::effect::{Effect, Effects};
@@ -102,10 +102,12 @@ impl ShareState {
             Some(open) => Some(open.deck.clone()),
             None => edited_talk.map(ByAddress::new),
         };
+        // A run does not know the answer of Show me, so its link takes that along as its note.
+        let answer = workspace.pane().answered.map(|experiment| experiment.answer);
         let mut state = Self {
             whole,
             title: first.title.clone(),
-            note: first.about.clone(),
+            note: answer.unwrap_or(&first.about).to_owned(),
             ..Self::default()
         };
         state.refresh(None, workspace);
@@ -177,10 +179,17 @@ impl ShareState {
         self.whole.as_ref().filter(|_| self.scope == ShareScope::WholeDeck)
     }
 
-    /// Whether the link could hold speaker notes. That of an edited run has no deck around it.
+    /// The copy of the talk to send, if its file has to take the place of a link.
+    pub(super) fn talk_to_send(&self) -> Option<Deck> {
+        let talk = self.whole.as_ref().filter(|_| self.link.is_none())?;
+        Some(self.notes.copy_of(talk))
+    }
+
+    /// Whether the link or a file could hold speaker notes. The link of an edited run has no deck.
     fn offers_notes(&self, workspace: &Workspace) -> bool {
         let has_deck = workspace.deck.is_some() || self.scope == ShareScope::WholeDeck;
-        has_deck && self.whole.as_deref().is_some_and(has_private_notes)
+        let has_slides = matches!(self.panel, Some(Panel::Slides { .. }));
+        (has_deck || has_slides) && self.whole.as_deref().is_some_and(has_private_notes)
     }
 
     fn refresh(&mut self, panel: Option<SharePanel>, workspace: &mut Workspace) {
@@ -247,7 +256,8 @@ impl ShareState {
     fn slides(&self, workspace: &Workspace) -> Panel {
         let page = workspace.links.url("");
         let deck_link = self.link_to_deck(workspace).map_or_else(|| page.clone(), |link| link.url);
-        if let Some(deck) = self.whole.clone().filter(|_| !self.saves_one_slide) {
+        if let Some(whole) = self.whole.as_ref().filter(|_| !self.saves_one_slide) {
+            let deck = ByAddress::new(self.notes.copy_of(whole));
             return Panel::Slides { deck, link: deck_link, is_first_only: false };
         }
         let (slides, link) = match &workspace.deck {
@@ -260,7 +270,11 @@ impl ShareState {
             Some(_) | None => (vec![changed_slide(workspace)], page),
         };
         let title = self.heading(workspace).to_owned();
-        let deck = Deck { title, slides, ..Deck::default() };
+        let mut deck = Deck { title, slides, ..Deck::default() };
+        // The notes of a lesson are public.
+        if self.whole.as_deref().and_then(decks::name).is_none() {
+            deck = self.notes.copy_of(&deck);
+        }
         Panel::Slides { deck: ByAddress::new(deck), link, is_first_only: true }
     }
 

@@ -79,7 +79,7 @@ impl SpeakerWindow {
         let buttons = BUTTONS.map(|(action, label)| {
             (action_info(action).id, label, intent.reform(move |()| Intent::Do(action)))
         });
-        let popup = Popup::open("Speaker · Synod", &SECTIONS, buttons, on_key, on_tick)?;
+        let popup = Popup::open("Speaker · Synod", &SECTIONS, buttons.into(), on_key, on_tick)?;
         Some(Self { popup, opened_ms, previewed: None })
     }
 
@@ -93,6 +93,9 @@ impl SpeakerWindow {
     }
 
     pub(super) fn update(&mut self, workspace: &mut Workspace, on_screen: String) {
+        if self.popup.refill() {
+            self.previewed = None;
+        }
         let seconds = round_to_u64((now_ms() - self.opened_ms) / 1_000.0);
         StorageArea::Session.write(CLOCK_KEY, &seconds.to_string());
         let clock = format!("{}:{:02}", seconds / 60, seconds % 60);

@@ -22,6 +22,8 @@ pub(super) enum Phase {
 /// The checks of one program.
 pub(super) struct Checks {
     pub(super) program: Program,
+    /// Whether it was the user's own code when the checks began, so that a pass is theirs.
+    pub(super) is_own: bool,
     pub(super) workload: String,
     pub(super) report: Report,
     pub(super) phase: Phase,
@@ -55,6 +57,7 @@ impl Checks {
         fx.push(Effect::StartJob(JobKind::Checks, Request::Checks(request)));
         Self {
             program: program.clone(),
+            is_own: false,
             workload: step.workload.clone(),
             report: Report::waiting(&step.checks),
             phase: Phase::Running,

@@ -85,6 +85,10 @@ impl<S: Store> Store for Storage<S> {
         keys.dedup();
         keys
     }
+
+    fn protect(&self) {
+        self.store.protect();
+    }
 }
 
 /// The user's code from an earlier step, with which they continue.
@@ -144,6 +148,17 @@ impl Draft {
         let previous = self.files.as_deref().map(encode).unwrap_or_default();
         self.shared.replace(store, &previous, &encode(files));
         self.set(files, store);
+    }
+
+    /// Stores an edit of other code among the other drafts, and leaves this one as it is.
+    pub(super) fn edit_other(
+        &mut self,
+        before: &[SourceFile],
+        files: &[SourceFile],
+        store: &impl Store,
+    ) {
+        self.shared.edit_version(store, &encode(before), &encode(files));
+        self.reload_others(store);
     }
 
     /// Deletes one of the other drafts.

@@ -7,7 +7,7 @@ use run_format::{Program, SavedRun, SourceFile};
 
 use super::files::{decode, encode};
 use super::is_exercise;
-use crate::ports::storage::Store;
+use crate::ports::storage::{Store, hex_hash};
 
 const KEY_PREFIX: &str = "synod.exercise/";
 
@@ -16,6 +16,20 @@ pub(super) struct Entry {
     pub(super) exercise: Exercise,
     /// Whether it is part of the page. Only then does its code run without asking.
     pub(super) is_built_in: bool,
+    /// The name under which it is listed and stored. That is its id, unless another exercise has
+    /// taken that over.
+    pub(super) name: String,
+}
+
+impl Entry {
+    fn built_in(exercise: Exercise) -> Self {
+        Self { name: exercise.id.clone(), exercise, is_built_in: true }
+    }
+
+    /// Whether it can be opened only by bringing it back.
+    pub(super) fn is_replaced(&self) -> bool {
+        self.name != self.exercise.id
+    }
 }
 
 /// A step of an exercise.
@@ -52,10 +66,11 @@ pub(super) struct Library(pub(super) Vec<Rc<Entry>>);
 
 impl Library {
     pub(super) fn load(store: &impl Store) -> Self {
-        let stored = store.keys(KEY_PREFIX).into_iter();
-        let opened = stored.filter_map(|key| read(&decode(&store.read(&key)?)?).ok());
-        let opened = opened.map(|exercise| Entry { exercise, is_built_in: false });
-        let built_in = BUILT_IN.iter().map(|it| Entry { exercise: it.read(), is_built_in: true });
+        let opened = store.keys(KEY_PREFIX).into_iter().filter_map(|key| {
+            let exercise = read(&decode(&store.read(&key)?)?).ok()?;
+            Some(Entry { exercise, is_built_in: false, name: key[KEY_PREFIX.len()..].to_owned() })
+        });
+        let built_in = BUILT_IN.iter().map(|it| Entry::built_in(it.read()));
         Self(opened.chain(built_in).map(Rc::new).collect())
     }
 
@@ -63,14 +78,13 @@ impl Library {
     pub(super) fn add_lesson(&mut self, key: &str) {
         let id = key.split('/').next().unwrap_or_default();
         if self.0.iter().all(|it| !it.is_built_in || it.exercise.id != id) {
-            let entry = |exercise| Rc::new(Entry { exercise, is_built_in: true });
-            self.0.extend(catalog::lessons::exercise(id).map(entry));
+            self.0.extend(catalog::lessons::exercise(id).map(Entry::built_in).map(Rc::new));
         }
     }
 
     /// The exercise that the page opens by this id.
     pub(super) fn get(&self, id: &str) -> Option<&Rc<Entry>> {
-        self.0.iter().find(|it| it.exercise.id == id)
+        self.0.iter().find(|it| it.name == id)
     }
 
     /// Adds the exercise among these files, and returns its id.
@@ -81,16 +95,39 @@ impl Library {
     ) -> Result<String, String> {
         let exercise = read(files)?;
         let id = exercise.id.clone();
+        let stored = encode(files);
+        self.set_aside_for(&exercise, store);
         self.remove(&id, store);
-        store.write(&format!("{KEY_PREFIX}{id}"), &encode(files));
-        self.0.insert(0, Rc::new(Entry { exercise, is_built_in: false }));
+        self.remove(&replaced_name(&id, &stored), store);
+        store.write(&format!("{KEY_PREFIX}{id}"), &stored);
+        self.0.insert(0, Rc::new(Entry { exercise, is_built_in: false, name: id.clone() }));
         Ok(id)
+    }
+
+    /// Keeps the exercise whose id a new one takes over, as two courses may each have a “Lab 1”. One
+    /// that shares a task with the new one is only its earlier version.
+    fn set_aside_for(&mut self, new: &Exercise, store: &impl Store) {
+        let Some(old) = self.get(&new.id).map(|entry| entry.exercise.clone()) else { return };
+        let is_shared = |step: &Step| new.steps.iter().any(|other| other.task == step.task);
+        if !old.steps.iter().any(is_shared)
+            && let Some(stored) = store.read(&format!("{KEY_PREFIX}{}", old.id))
+        {
+            let name = replaced_name(&old.id, &stored);
+            store.write(&format!("{KEY_PREFIX}{name}"), &stored);
+            self.0.insert(0, Rc::new(Entry { exercise: old, is_built_in: false, name }));
+        }
+    }
+
+    /// The files of the exercise that is listed under this name, if another has replaced it.
+    pub(super) fn replaced_files(&self, name: &str, store: &impl Store) -> Option<Vec<SourceFile>> {
+        self.get(name).filter(|entry| entry.is_replaced())?;
+        decode(&store.read(&format!("{KEY_PREFIX}{name}"))?)
     }
 
     /// Removes an exercise that came from a file. The drafts for it stay.
     pub(super) fn remove(&mut self, id: &str, store: &impl Store) {
         store.remove(&format!("{KEY_PREFIX}{id}"));
-        self.0.retain(|it| it.is_built_in || it.exercise.id != id);
+        self.0.retain(|it| it.is_built_in || it.name != id);
     }
 
     /// The step with this key. For the id of an exercise, its first step that is not yet passed.
@@ -108,6 +145,10 @@ impl Library {
         };
         Ok(Place { entry: Rc::clone(entry), index: index.unwrap_or(0) })
     }
+}
+
+fn replaced_name(id: &str, stored: &str) -> String {
+    format!("{id}.{}", hex_hash(stored))
 }
 
 /// Reads the exercise among these files. The others hold the code that it names.

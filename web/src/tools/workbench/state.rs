@@ -1,8 +1,9 @@
 //! The reducer of the workbench.
 //!
 //! Invariant: the editor shows the program of the active run. That is the user's draft only if
-//! they have edited it: a starter, a solution, their code from an earlier step or that of a link is
-//! shown without storing it, and its first edit keeps the draft that it replaces.
+//! they have edited it: a starter, a solution or their code from an earlier step is shown without
+//! storing it, and its first edit keeps the draft that it replaces. The code of a link never
+//! replaces a draft, unless the user says so.
 
 mod checking;
 mod editing;
@@ -60,6 +61,8 @@ pub(super) struct State<S> {
     pub(super) draft: Draft,
     pub(super) draft_event: Option<DraftEvent>,
     pub(super) earlier: Option<Earlier>,
+    /// Whether the code has come with a link, while the user has code of their own for its step.
+    pub(super) is_visiting: bool,
     /// Whether the step has opened with unfinished code, whose run would only fail.
     pub(super) waits_for_edit: bool,
     inquiry: Option<Inquiry>,
@@ -106,6 +109,7 @@ impl<S: Store> State<S> {
             draft: Draft::load("", &storage),
             draft_event: None,
             earlier: None,
+            is_visiting: false,
             waits_for_edit: false,
             inquiry: None,
             file: 0,
@@ -178,6 +182,7 @@ impl<S: Store> State<S> {
         self.earlier = self.place.as_ref().and_then(|it| Earlier::load(it, &self.storage));
         self.waits_for_edit = false;
         self.has_merged = false;
+        self.is_visiting = false;
         self.needs_consent = program.validate().is_err();
         (self.program, self.file, self.generation) = (program, 0, self.generation + 1);
         (self.error, self.draft_event, self.edited_at_us) = (None, None, None);
@@ -259,6 +264,11 @@ impl<S: Store> Workbench for State<S> {
         let Some(program) = workspace.pane().run.program() else { return self.stop_checks() };
         if *program != self.program {
             self.adopt(program.clone());
+            let known = [Code::Draft, Code::Starter, Code::Solution, Code::PreviousStep];
+            self.is_visiting = (self.draft.files.is_some() || self.earlier.is_some())
+                && !known.into_iter().any(|code| self.shows(code))
+                && self.loaded.as_ref() != Some(program)
+                && workspace.deck.is_none();
             // Code that comes with a link is there for its run.
             self.show_run();
             self.is_too_long_for_link = workspace.pane().run.is_code_too_long_for_link();
@@ -288,6 +298,10 @@ impl<S: Store> Workbench for State<S> {
         if known < self.draft.others.len() {
             self.draft_event = Some(DraftEvent::Conflict);
         }
+    }
+
+    fn has_unsaved(&self) -> bool {
+        self.storage.has_unsaved()
     }
 
     fn is_checking(&self) -> bool {

@@ -31,7 +31,7 @@ use crate::ports::storage::Store;
 use crate::ports::{events, media};
 use crate::session::CodeError;
 use crate::ui::intent::{
-    Code, DeckIntent, Intent, Panel, PlaybackAction, RunIntent, WorkbenchIntent,
+    Code, DeckIntent, Intent, Panel, PlaybackAction, RunIntent, VersionIntent, WorkbenchIntent,
 };
 use crate::ui::widgets::forward;
 use crate::workspace::{ExerciseSummary, Headline, WorkbenchView, Workspace};
@@ -269,6 +269,13 @@ fn origin<S: Store>(state: &State<S>, workspace: &Workspace, intent: &Callback<I
         }
         (None, Some(own)) if is_from_slide => {
             remark("", "You have edited this protocol before.", back("Open my version", own))
+        }
+        (None, Some(own)) if state.is_visiting => {
+            let files = super::files::encode(&state.program.files).into();
+            let keep = WorkbenchIntent::Version(VersionIntent::Switch(files));
+            let keep = button("keep-code", "Make it my code", keep, intent);
+            let text = "This is not your latest draft. Editing it leaves that as it is.";
+            remark("", text, html! { <>{ back("Back to my code", own) }{ keep }</> })
         }
         (None, Some(own)) => {
             remark("", "This is not your latest draft.", back("Back to my code", own))

@@ -2,6 +2,7 @@
 
 use catalog::experiment::ExperimentRequest;
 use catalog::model_check::ModelCheckRequest;
+use run_format::deck::Deck;
 
 use super::deck::{Edit, PauseEdit};
 use super::diagram::DiagramFile;
@@ -83,10 +84,14 @@ pub(crate) enum ToolIntent {
     Rename(Vec<(String, String)>),
     /// Starts the playground again from these rows of a given state, or without one.
     StartFrom(Vec<String>),
+    /// Opens the dialog of given states with this text.
+    AskAboutState(String),
     /// Opens the scenario that leads to a given state.
     ShowHow(Box<run_format::SavedRun>),
     /// Opens a scenario by its index in the gallery.
     Scenario(usize),
+    /// Takes what the form of the model check now has.
+    EditModelCheck(Box<ModelCheckRequest>),
     ModelCheck(Box<ModelCheckRequest>),
     Experiment(Box<ExperimentRequest>),
     /// Changes the text in the scenario editor.
@@ -164,4 +169,14 @@ pub(crate) enum ShareIntent {
     /// Whether a slide file has only the slide on screen, and not its whole deck.
     OnlyThisSlide(bool),
     Notes(SpeakerNotes),
+}
+
+impl SpeakerNotes {
+    /// The copy of a deck that others get, in a link or in a file.
+    pub(crate) fn copy_of(self, deck: &Deck) -> Deck {
+        match self {
+            Self::Included => deck.clone(),
+            Self::Omitted => catalog::decks::for_audience(deck),
+        }
+    }
 }

@@ -100,7 +100,7 @@ pub(crate) static ACTIONS: &[ActionInfo] = &[
     row(Action::Question(QuestionAction::RetryTask), "retry-task", "Try again", "Undo your changes and return to the start of the task", &[]).in_section(HelpSection::Playback),
     row(Action::Dialog(DialogAction::PlayUntil), "until", "Play until…", "Play until a chosen event", &[key("u")]).in_section(HelpSection::Playback),
     row(Action::Run(RunAction::ManualScheduling), "network", "Schedule manually", "Restart with the clock stopped and choose each event, or start the clock again", &[key("y")]).in_section(HelpSection::Playback),
-    row(Action::Fault(FaultAction::Crash), "crash", "Crash", "Crash or restart the selected node, or the leader", &[key("x")]).in_section(HelpSection::Faults),
+    row(Action::Fault(FaultAction::Crash), "crash", "Crash", "Crash or restart the selected node, or the leader", &[key("x"), key("F8")]).in_section(HelpSection::Faults),
     row(Action::Fault(FaultAction::Isolate), "cut", "Isolate", "Isolate the selected node, or reconnect it", &[key("p")]).in_section(HelpSection::Faults),
     row(Action::Dialog(DialogAction::Partition), "partition", "Partition…", "Choose the nodes to cut off from the rest", &[shift("x")]).in_section(HelpSection::Faults),
     row(Action::Fault(FaultAction::MoveNode), "move-node", "Move to the next side", "Move the selected node to the next side of the partition, or start one with it", &[shift("m")]).in_section(HelpSection::Faults),
@@ -176,7 +176,7 @@ pub(crate) static ACTIONS: &[ActionInfo] = &[
     row(Action::Dialog(DialogAction::DeckEditor), "deck-editor", "Your talk", "Make a talk: add, edit, present and send its slides", &[shift("e")]).in_section(HelpSection::Decks),
     row(Action::Tool(ToolAction::PresentDraft), "present-draft", "Present", "Present your talk from its first slide", &[]).in_section(HelpSection::Decks),
     row(Action::Export(ExportAction::CopyDeckLink), "copy-deck", "Copy link", "Copy the link to all slides", &[]).in_section(HelpSection::Decks),
-    row(Action::Export(ExportAction::SaveDeck), "save-deck", "Save as file", "Save all slides as a TOML file", &[]).in_section(HelpSection::Decks),
+    row(Action::Export(ExportAction::SaveDeck), "save-deck", "Save as file", "Save all slides as a TOML file, with their speaker notes", &[]).in_section(HelpSection::Decks),
     row(Action::Tool(ToolAction::DeckAsText), "deck-as-text", "Edit as TOML", "Open your talk in the text editor", &[]).in_section(HelpSection::Decks),
     row(Action::Tool(ToolAction::EditOpenDeck), "edit-deck", "Edit a copy", "Make a copy of these slides your talk; your present one is kept", &[]).in_section(HelpSection::Decks),
 ];

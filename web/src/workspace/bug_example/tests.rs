@@ -99,3 +99,13 @@ fn playground_keeps_the_bug_until_the_rule_is_restored() {
     act(&mut shared, Workspace::undo);
     assert_eq!(bug(&shared), BUG);
 }
+
+#[test]
+fn link_to_an_experiment_starts_without_an_earlier_bug() {
+    let (mut page, fx) = (workspace("#scenario=two-votes&stop=99"), &mut Effects::default());
+    page.try_bug_at_issue(fx);
+    page.open_text("#play=etcd", fx);
+    page.open_text("#play=raft&try=split-vote", fx);
+    assert_eq!(page.pane().data.frame.bug, None);
+    assert_eq!(page.playgrounds.suggested(page.pane()).unwrap().0.id, "split-vote");
+}

@@ -156,6 +156,8 @@ impl Paging<'_> {
             None if self.edited_slide.is_some() || self.stops.run().origin == Origin::Page => {
                 self.play_button("Play on")
             }
+            // A failed check is no lesson that has been completed.
+            None if self.stops.run().program().is_some() => labelled(RunAction::StartAgain),
             Some(_) | None => (DialogAction::Lessons.into(), "More lessons"),
         }
     }

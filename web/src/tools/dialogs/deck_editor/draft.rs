@@ -21,6 +21,8 @@ use crate::ui::intent::{Edit, Field, SolutionField, SpeakerNotes, VersionIntent}
 use crate::workspace::Workspace;
 
 const KEY: &str = "synod.deck";
+const LOSS_QUESTION: &str = "The browser's storage is full or denied, so your present talk cannot be \
+    kept. Replace it anyway? To keep it, cancel and choose “Save as file”.";
 
 /// The state of the deck editor.
 pub(crate) struct DeckDraft<S = StorageArea> {
@@ -32,7 +34,7 @@ pub(crate) struct DeckDraft<S = StorageArea> {
     pub(super) row: Option<StopRow>,
     /// Whether storing the latest version failed.
     pub(crate) is_unsaved: bool,
-    /// The choice for the link that the editor offers. It is not stored.
+    /// The choice for the link and the slide files that the editor offers. It is not stored.
     pub(crate) notes_in_link: SpeakerNotes,
     /// The field that was edited last. Consecutive typing in it is undone in one step.
     typing: Option<Field>,
@@ -273,10 +275,17 @@ impl<S: Store> DeckDraft<S> {
     /// Makes this deck the draft unless it exceeds a limit of the format. Returns whether it did.
     pub(super) fn commit(
         &mut self,
-        copy: WorkingCopy,
+        mut copy: WorkingCopy,
         revision: Revision,
         fx: &mut Effects,
     ) -> bool {
+        if revision != Revision::Replacement {
+            copy.keep_pictures_of(&self.copy);
+        } else if !self.shared.preserve(&self.store, &self.file_to_keep())
+            && !self.store.confirm_loss(LOSS_QUESTION)
+        {
+            return false;
+        }
         if let Err(error) = deck::read(&copy.file()) {
             let cause = line_and_message(&error).map(|(_, cause)| format!("Not changed: {cause}"));
             fx.notify(cause.unwrap_or_else(|| error.to_string()));

@@ -6,8 +6,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use catalog::decks::stops::{drop_stops, with_dependants};
+use publish::card;
 use run_format::check::clean_text;
-use run_format::deck::{self, Content, Deck, Slide};
+use run_format::deck::{self, Card, Content, Deck, Slide};
 use run_format::solution::answer_points;
 use run_format::{Action, Authorship};
 
@@ -97,6 +98,32 @@ impl WorkingCopy {
         deck::write(&deck)
     }
 
+    /// Lets the picture of each card stay at its stop, whose number an edit may have changed.
+    pub(super) fn keep_pictures_of(&mut self, earlier: &Self) {
+        let picture = |slide: &Slide| {
+            if let Content::Card(card) = &slide.content { card.picture.clone() } else { None }
+        };
+        if self.deck.slides.iter().all(|slide| picture(slide).is_none()) {
+            return;
+        }
+        let (Ok(before), Ok(after)) = (deck::read(&earlier.file()), deck::read(&self.file()))
+        else {
+            return;
+        };
+        for (index, slide) in self.deck.slides.iter_mut().enumerate() {
+            let chosen = picture(slide);
+            // A picture that the edit itself has chosen is not among the earlier ones.
+            let old_index = before.slides.iter().position(|old| picture(old) == chosen);
+            if let Content::Card(Card { picture: Some(picture), .. }) = &mut slide.content
+                && let Some(old) = old_index.and_then(|index| before.picture_source(index))
+                && let Some(new) = after.picture_source(index)
+                && let Some(stop) = same_stop(&before.slides[old], picture.stop, &after.slides[new])
+            {
+                picture.stop = stop;
+            }
+        }
+    }
+
     /// How many stops of a slide the author has neither confirmed, reworded nor dropped since its run
     /// has changed.
     pub(super) fn unchecked(&self, index: usize) -> usize {
@@ -120,6 +147,16 @@ impl WorkingCopy {
         let file = deck::write(&Deck { slides: vec![slide], ..Deck::default() });
         deck::read(&file).ok()?.slides.pop()
     }
+}
+
+/// The number that a stop has after its slide has changed, if that still has a stop with its text.
+fn same_stop(before: &Slide, number: usize, after: &Slide) -> Option<usize> {
+    if before.content == after.content && before.start_us == after.start_us {
+        return None;
+    }
+    let (_, text) = card::stops(before).into_iter().find(|(other, _)| *other == number)?;
+    let candidates = card::stops(after).into_iter().filter(|(_, other)| *other == text);
+    candidates.map(|(other, _)| other).min_by_key(|other| other.abs_diff(number))
 }
 
 impl StopEdits {
@@ -188,5 +225,30 @@ impl StopEdits {
             }
         }
         script.iter_mut().for_each(drop_unfinished);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn picture_stays_at_its_stop() {
+        let talk = |stops: &[u32], shown: usize| {
+            let stop = |ms| format!("{{ at = '{ms}ms', say = 'At {ms}.', pause = true }},");
+            let stops: String = stops.iter().map(stop).collect();
+            let file = format!(
+                "deck = 1\n[[slide]]\ntitle = 'Why'\npicture = {{ slide = 'run', stop = {shown} }}\n\
+                 [[slide]]\nid = 'run'\nrun = {{ system = 'raft', action = [{stops}] }}"
+            );
+            WorkingCopy::from(deck::read(&file).unwrap())
+        };
+        for (stops, chosen, expected) in
+            [(&[5, 10, 20][..], 2, 3), (&[20], 2, 1), (&[5, 10, 20], 1, 1)]
+        {
+            let mut edited = talk(stops, chosen);
+            edited.keep_pictures_of(&talk(&[10, 20], 2));
+            assert_eq!(edited.file(), talk(stops, expected).file());
+        }
     }
 }

@@ -87,6 +87,11 @@ impl<S: Store> EditorState<S> {
         self.set_modified(text, result);
     }
 
+    /// Whether leaving the page would lose a text.
+    pub(crate) fn has_unsaved(&self) -> bool {
+        self.draft.is_unsaved || self.unstored.iter().any(|text| !text.is_empty())
+    }
+
     fn set_modified(&mut self, text: String, result: SaveResult) {
         if !self.tab_store.write(KEY, &text) {
             // An older text must not hide the shared one after a reload.

@@ -5,7 +5,7 @@ use run_format::check::{TEXT_MAX, TITLE_MAX};
 use sequence_diagram::Format;
 use yew::{AttrValue, Callback, Event, Html, html};
 
-use super::view::View;
+use super::view::{View, own_copy_hint};
 use super::{Panel, Subject};
 use crate::ports::events;
 use crate::ports::files::image_url;
@@ -41,7 +41,12 @@ impl View<'_> {
             },
             Panel::Picture => self.picture(),
             Panel::More { .. } if self.state.subject == Subject::Deck => {
-                html! { <div>{ button(ExportAction::SaveDeck, "", self.intent) }</div> }
+                html! {
+                    <div class="button-row">
+                        { button(ExportAction::SaveDeck, "", self.intent) }
+                        { self.state.whole.as_deref().map(own_copy_hint) }
+                    </div>
+                }
             }
             Panel::More { full_link } => self.more(full_link.as_deref()),
         }

@@ -1,5 +1,7 @@
 //! The share dialog: what is shared, its link, and the row of other ways to pass it on.
 
+use catalog::decks::has_private_notes;
+use run_format::deck::Deck;
 use yew::{AttrValue, Callback, Html, html};
 
 use super::{CopyResult, LINK_ID, PANEL_ID, Panel, ShareState, Subject};
@@ -8,7 +10,7 @@ use crate::features::deck::{OpenDeck, figure};
 use crate::tools::dialogs::thumbnail;
 use crate::ui::intent::{
     DialogAction, DialogIntent, ExportAction, Intent, MainView, ShareIntent, SharePanel,
-    ShareScope, SpeakerNotes, ToolAction,
+    ShareScope, SpeakerNotes, ToolAction, action_info,
 };
 use crate::ui::widgets::{button, on_action, seconds};
 use crate::workspace::{Opens, ShortLink, Workspace};
@@ -143,7 +145,26 @@ impl ShareState {
     }
 }
 
-/// The tick box that puts the speaker notes into a link.
+/// The button that saves a talk for others, if it is too long for a link.
+pub(crate) fn send_file_button(action: ExportAction, intent: &Callback<Intent>) -> Html {
+    let id = format!("do-{}", action_info(action).id);
+    html! {
+        <button type="button" {id} class="button primary" onclick={on_action(action, intent)}>
+            { "Save a copy to send" }
+        </button>
+    }
+}
+
+/// What stands beside **Save as file**.
+pub(crate) fn own_copy_hint(deck: &Deck) -> Html {
+    html! {
+        if has_private_notes(deck) {
+            <span class="hint" id="own-copy">{ "This is your own copy, with the speaker notes." }</span>
+        }
+    }
+}
+
+/// The tick box that puts the speaker notes into links and into files for others.
 pub(crate) fn notes_switch(notes: SpeakerNotes, on_change: &Callback<SpeakerNotes>) -> Html {
     let checked = notes == SpeakerNotes::Included;
     let toggled = if checked { SpeakerNotes::Omitted } else { SpeakerNotes::Included };
@@ -151,7 +172,7 @@ pub(crate) fn notes_switch(notes: SpeakerNotes, on_change: &Callback<SpeakerNote
     html! {
         <label class="switch">
             <input type="checkbox" id="include-notes" {checked} {onchange} />
-            { "Include speaker notes in the link" }
+            { "Include speaker notes" }
         </label>
     }
 }
@@ -208,14 +229,18 @@ impl View<'_> {
     fn link(&self) -> Html {
         let Some(link) = &self.state.link else {
             let (subject, save) = match self.state.subject {
-                Subject::Deck | Subject::Card => ("talk", ExportAction::SaveDeck),
-                Subject::Home | Subject::Runs => ("run", ExportAction::SaveFile),
+                Subject::Deck | Subject::Card => {
+                    ("talk", send_file_button(ExportAction::SaveDeck, self.intent))
+                }
+                Subject::Home | Subject::Runs => {
+                    ("run", button(ExportAction::SaveFile, "primary", self.intent))
+                }
             };
             let text = format!("This {subject} is too long for a link. Send it as a file.");
             return html! {
                 <div class="share-field" id="share-too-long">
                     <p>{ text }</p>
-                    { button(save, "primary", self.intent) }
+                    { save }
                 </div>
             };
         };

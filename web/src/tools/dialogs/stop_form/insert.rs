@@ -176,7 +176,10 @@ fn insert(
             }
         }
     }
-    if run.until_us != 0 {
+    if is_task {
+        // Its solution needs time to take effect. A run that is long already has slow timers.
+        run.until_us = run.length_us().max(at_us + at_us.max(SavedRun::DEFAULT_UNTIL_US));
+    } else if run.until_us != 0 {
         run.until_us = run.until_us.max(at_us + 1);
     }
     if let Some(suspension) = &mut run.suspension {

@@ -41,7 +41,12 @@ impl<S: Store> State<S> {
         // The code may have come in a link with another problem than its step's.
         engine::allow(&Program { files: self.program.files.clone(), ..step.program("") });
         workspace.session.release_code(fx);
-        self.checks.insert(self.program.step.clone(), Checks::start(&step, &self.program, fx));
+        let mut checks = Checks::start(&step, &self.program, fx);
+        let is_written = self.shows(Code::Draft)
+            || self.shows(Code::PreviousStep)
+            || self.loaded.as_ref() == Some(&self.program);
+        checks.is_own = is_written && !self.shows(Code::Solution);
+        self.checks.insert(self.program.step.clone(), checks);
         self.select_panel(Panel::Checks);
         Ok(())
     }
@@ -101,11 +106,7 @@ impl<S: Store> State<S> {
         let Some(checks) = self.checks.get_mut(&self.program.step) else { return };
         checks.update(progress);
         let checks = &self.checks[&self.program.step];
-        let is_own = self.draft.files.as_ref() == Some(&checks.program.files)
-            || self.earlier.as_ref().is_some_and(|it| it.files == checks.program.files)
-            || self.loaded.as_ref() == Some(&checks.program);
-        let is_solution = self.files_of(Code::Solution).as_ref() == Some(&checks.program.files);
-        if checks.phase == Phase::Finished && checks.report.has_passed() && is_own && !is_solution {
+        if checks.phase == Phase::Finished && checks.report.has_passed() && checks.is_own {
             self.storage.mark_passed(&self.program.step);
             self.passed = self.storage.passed_steps();
         }
@@ -159,11 +160,13 @@ impl<S: Store> State<S> {
         if checks.program == self.program {
             let (steps, misstep) = (failure.steps, failure.misstep.clone());
             workspace.open(saved, Origin::Page, fx)?;
+            workspace.session.fix_interventions();
             self.begin_inquiry(Inquiry { run: workspace.pane().run.saved.clone(), steps, misstep });
             return Ok(());
         }
         // Other code plays to the time of the failure, or to an earlier violation.
         workspace.open(with_program(saved, &self.program), Origin::Page, fx)?;
+        workspace.session.fix_interventions();
         workspace.session.pause(fx);
         workspace.session.seek(Seek::To(failure.at_us), fx);
         Ok(())

@@ -54,7 +54,9 @@ impl<S: Store> State<S> {
 
     /// Makes an edit of the code in the editor the user's draft.
     fn store(&mut self, files: Vec<SourceFile>) {
-        if self.draft.files.is_some() && !self.shows(Code::Draft) {
+        if self.is_visiting {
+            self.draft.edit_other(&self.program.files, &files, &self.storage);
+        } else if self.draft.files.is_some() && !self.shows(Code::Draft) {
             self.draft.replace(&files, &self.storage);
             self.draft_event = Some(DraftEvent::Replaced);
         } else if self.draft.edit(&files, &self.storage) == SaveResult::Conflict {

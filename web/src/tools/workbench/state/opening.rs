@@ -30,6 +30,9 @@ impl<S: Store> State<S> {
     ) -> Result<(), String> {
         // Some apps escape the slash of an address.
         let key = key.to_ascii_lowercase().replace("%2f", "/");
+        if let Some(files) = self.library.replaced_files(&key, &self.storage) {
+            return self.open_files(files, workspace, fx);
+        }
         self.library.add_lesson(&key);
         let starter = |step: &str, text| Program { step: step.to_owned(), ..Program::new(text) };
         let mut saved = match self.library.find(&key, &self.passed) {
@@ -123,7 +126,10 @@ impl<S: Store> State<S> {
             workspace.pane().run.program().map(|it| it.files.as_slice()).unwrap_or_default();
         let mut program = Program { files: files::merge(current, opened), ..Program::new("") };
         program.normalize();
-        program.validate().map_err(|error| format!("These files could not be opened: {error}"))?;
+        // Code that is too large to run still opens in the editor, which says so.
+        let mut outline = program.clone();
+        outline.files.iter_mut().for_each(|file| file.text.clear());
+        outline.validate().map_err(|error| format!("These files could not be opened: {error}"))?;
         if workspace.pane().run.program().is_none() {
             self.open(FREE, workspace, fx)?;
         }

@@ -1,5 +1,7 @@
 //! Tests of the workbench's reducer, with an engine that runs nothing.
 
+mod keeping;
+
 use catalog::exercises::{Report, Status};
 use catalog::job::Request;
 use playback::{OpensAt, Seek};
@@ -109,6 +111,10 @@ impl Tab {
 
     fn pass_checks(&mut self) {
         self.send(RunChecks);
+        self.receive_pass();
+    }
+
+    fn receive_pass(&mut self) {
         let mut report = Report::waiting(&self.state.place.as_ref().unwrap().step().checks);
         report.checks.iter_mut().for_each(|check| check.status = Status::Passed);
         let progress = JobProgress::Checks { report: report.to_json(), elapsed_ms: 0 };
@@ -246,7 +252,8 @@ fn draft_survives_other_code() {
     tab.open_link("// theirs");
     assert_eq!((tab.text(), Tab::held(&store).text()), ("// theirs", "// mine"));
 
-    tab.type_code("// theirs, edited");
+    tab.send(Show(Code::Starter));
+    tab.type_code("// the starter, edited");
     assert_eq!(tab.state.draft_event, Some(DraftEvent::Replaced));
     assert_eq!(Tab::held(&store).other_drafts(), ["// mine"]);
 }

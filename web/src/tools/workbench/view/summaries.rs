@@ -15,7 +15,7 @@ pub(super) fn summaries(library: &Library, passed: &[String]) -> Vec<ExerciseSum
     let mut summaries: Vec<ExerciseSummary> = Vec::new();
     for entry in &library.0 {
         // An exercise from a file comes first, and hides a built-in one with the same id.
-        if summaries.iter().all(|it| it.id != entry.exercise.id) {
+        if summaries.iter().all(|it| it.id != entry.name) {
             summaries.push(summary(entry, passed));
         }
     }
@@ -52,10 +52,16 @@ fn of_lesson(lesson: &decks::BuiltIn) -> Option<ExerciseSummary> {
     })
 }
 
-fn summary(Entry { exercise, is_built_in }: &Entry, passed: &[String]) -> ExerciseSummary {
+fn summary(entry: &Entry, passed: &[String]) -> ExerciseSummary {
+    let Entry { exercise, is_built_in, name } = entry;
+    let title = &exercise.title;
     ExerciseSummary {
-        id: exercise.id.clone(),
-        title: exercise.title.clone(),
+        id: name.clone(),
+        title: if entry.is_replaced() {
+            format!("{title} (opened earlier)")
+        } else {
+            title.clone()
+        },
         about: exercise.about.clone(),
         step_titles: exercise.steps.iter().map(|step| step.title.clone()).collect(),
         steps_passed: exercise.steps.iter().filter(|step| passed.contains(&step.key)).count(),
