@@ -64,7 +64,7 @@ pub fn stop_at_violation(run: &mut SavedRun) {
         |at_us| Action { scripted_stop: true, ..Action::new(Trigger::At(at_us), "", "") };
     // That of an earlier bug is no longer true.
     run.script.pop_if(|last| last.at_us().is_some_and(|at_us| *last == silent_stop(at_us)));
-    let Ok(mut whole) = played(run) else { return };
+    let Ok(whole) = played(run) else { return };
     let frame = whole.frame(Window::default());
     let Some(violation) = &frame.violation else { return };
     let is_later = |status: &_| done_us(status).is_some_and(|at_us| violation.at_us <= at_us);

@@ -252,10 +252,10 @@ impl Dialogs {
             }
             ToolIntent::Scenario(index) => self.open_scenario(index, workspace, fx),
             ToolIntent::EditModelCheck(request) => {
-                self.model_check.edit(*request, workspace.pane())
+                self.model_check.edit(*request, workspace.pane());
             }
             ToolIntent::ModelCheck(request) => {
-                self.model_check.start(*request, workspace.pane(), fx)
+                self.model_check.start(*request, workspace.pane(), fx);
             }
             ToolIntent::Experiment(request) => self.experiment.start(*request, fx),
             ToolIntent::EditText(text) => self.editor.edit(text, fx),
