@@ -74,7 +74,8 @@ class CodeEngine {
    * @returns {string}
    */
   execute(request) {
-    if (!/^\{"(Step|Drop)"/.test(request) && !this.allowed.has(JSON.stringify(JSON.parse(request).Start.boot.files))) {
+    const mayStart = !/^\{"(Step|Drop|List)"/.test(request);
+    if (mayStart && !this.allowed.has(JSON.stringify(JSON.parse(request).Start.boot.files))) {
       return backstopResponse("the code may not run until you press Run");
     }
     if (BLOCKING_MS_MAX < this.#blockingMs && !request.startsWith('{"Drop"')) {

@@ -91,6 +91,7 @@ impl Thread {
                 (self.owners.get(&context).cloned(), now.monotonic_us)
             }
             Request::Drop { context } => (self.owners.remove(&context), 0),
+            Request::List { .. } => (None, 0),
         };
         self.steps += 1;
         *lock(&self.slot) = owner.map(|owner| Step { number: self.steps, owner, uptime_us });

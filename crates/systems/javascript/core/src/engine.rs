@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::{Rc, Weak};
 use std::sync::OnceLock;
 
+use javascript_wire::listing::Listing;
 use javascript_wire::{Effect, Execute, Failure, FailureKind, Request, Response};
 
 use crate::action::{self, Action};
@@ -37,6 +38,14 @@ pub fn install_engine(execute: Execute) {
 
 pub(crate) fn is_installed() -> bool {
     EXECUTE.get().is_some()
+}
+
+/// What the engine's parser finds in a file.
+pub fn list(name: &str, text: &str) -> Listing {
+    match call(&Request::List { name: name.to_owned(), text: text.to_owned() }) {
+        Response::Listed(listing) => listing,
+        Response::Done(_) | Response::Failed(..) | Response::UnknownContext => Listing::default(),
+    }
 }
 
 /// How often the code has reached a limit on memory or real time.
@@ -92,7 +101,7 @@ impl Cache {
         let (effects, failure) = match response {
             Response::Done(effects) => (effects, None),
             Response::Failed(effects, failure) => (effects, Some(failure)),
-            Response::UnknownContext => (Vec::new(), Some(engine_failure())),
+            Response::UnknownContext | Response::Listed(_) => (Vec::new(), Some(engine_failure())),
         };
         let kind = failure.as_ref().map(|failure| failure.kind);
         let history = History::new(previous, input, outcome(effects, failure, config.servers));
@@ -131,7 +140,7 @@ impl Cache {
                 Response::Failed(_, failure) => {
                     return (number, Response::Failed(Vec::new(), failure));
                 }
-                Response::UnknownContext => return (number, Response::UnknownContext),
+                other @ (Response::UnknownContext | Response::Listed(_)) => return (number, other),
             }
         }
         (number, call(&input.request(number, config.servers)))

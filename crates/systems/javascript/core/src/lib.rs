@@ -38,8 +38,8 @@ pub use client::{
     FieldType, InvalidReply, Operation, Outcome, Request,
 };
 pub use config::{Config, ElectionTimer, NoEngine, Source, server_name};
-pub use engine::install_engine;
-pub use javascript_wire::{Failure, FailureKind, Location, ServerSet, Tone};
+pub use engine::{install_engine, list};
+pub use javascript_wire::{Failure, FailureKind, Location, ServerSet, Tone, listing};
 pub use json::{Json, printable};
 pub use log::Log;
 pub use maelstrom::{INIT_TIME, reads_standard_input};

@@ -9,6 +9,7 @@ use crate::host::Host;
 use crate::inspect::describe;
 use crate::interface::{library, unavailable};
 use crate::native::{as_text, key};
+use crate::stack::Frame;
 use crate::text::grouped;
 use crate::{json, source, stack, work};
 
@@ -88,17 +89,29 @@ fn error_failure(thrown: &JsValue, context: &mut Context) -> Option<Failure> {
     let host = Host::of(context);
     let mut text = |name| error.get(key(name), context).ok().as_ref().and_then(as_text);
     let (name, message) = (text("name")?, text("message").unwrap_or_default());
-    let frame = stack::frames(&error, context).into_iter().next();
-    let prepared = frame.as_ref().and_then(|it| source::prepared(&host, it.file).ok());
-    let site = frame.as_ref().zip(prepared.as_ref());
-    let site = site.and_then(|(frame, prepared)| prepared.site(frame.position.0, frame.position.1));
-    let message = source::clarify(&message, site).unwrap_or(message);
+    let frames = stack::frames(&error, context);
+    let (message, frame) = explain(message, &frames, &host);
     let location = frame.map(|frame| frame.location(&host));
     if let Some(message) = unavailable::other_runtime(&message) {
         return Some(Failure { kind: FailureKind::Unsupported, message, location });
     }
     let message = if message.is_empty() { name } else { format!("{name}: {message}") };
     Some(Failure { kind: FailureKind::Exception, message, location })
+}
+
+/// The message of an error in the program's terms, and the call that is to blame for it.
+fn explain<'a>(message: String, frames: &'a [Frame], host: &Host) -> (String, Option<&'a Frame>) {
+    if let [inner, caller, ..] = frames
+        && let Some((site, call)) = inner.site(host).zip(caller.site(host))
+    {
+        let (name, text) = &host.boot.files[inner.file];
+        let listing = || source::list(name, text);
+        if let Some(message) = source::missing_argument(&message, &site, &call, listing) {
+            return (message, Some(caller));
+        }
+    }
+    let site = frames.first().and_then(|frame| frame.site(host));
+    (source::clarify(&message, site.as_ref()).unwrap_or(message), frames.first())
 }
 
 /// The first line of the program in the trace that ends boa's rendering of an error.

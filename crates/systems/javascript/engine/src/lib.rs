@@ -86,6 +86,7 @@ fn respond(request: Request) -> Response {
             drop(take(context));
             return Response::Done(Vec::new());
         }
+        Request::List { name, text } => return Response::Listed(source::list(&name, &text)),
     };
     if matches!(response, Response::Done(_)) {
         SANDBOXES.with(|all| all.borrow_mut().insert(context, sandbox));

@@ -25,11 +25,15 @@ pub(crate) struct Frame {
 }
 
 impl Frame {
+    /// What the code does at its position.
+    pub(crate) fn site(&self, host: &Host) -> Option<source::Site> {
+        let (line, column) = self.position;
+        source::prepared(host, self.file).ok()?.site(line, column).cloned()
+    }
+
     /// The line that Node.js would name.
     pub(crate) fn location(&self, host: &Host) -> Location {
-        let (line, column) = self.position;
-        let prepared = source::prepared(host, self.file).ok();
-        let line = prepared.and_then(|it| Some(it.site(line, column)?.line)).unwrap_or(line);
+        let line = self.site(host).map_or(self.position.0, |site| site.line);
         Location { file: host.boot.files[self.file].0.clone(), line }
     }
 }

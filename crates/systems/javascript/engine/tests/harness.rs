@@ -81,6 +81,7 @@ pub(crate) fn lines(response: &Response) -> Vec<String> {
             effects.iter().map(line).chain([failure_line(failure)]).collect()
         }
         Response::UnknownContext => vec!["unknown context".to_owned()],
+        Response::Listed(listing) => vec![format!("{listing:?}")],
     }
 }
 

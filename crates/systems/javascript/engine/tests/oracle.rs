@@ -65,7 +65,9 @@ impl Program {
             let (effects, failure) = match response {
                 Response::Done(effects) => (effects, None),
                 Response::Failed(effects, failure) => (effects, Some(failure)),
-                Response::UnknownContext => panic!("{} has lost its context", self.id),
+                Response::UnknownContext | Response::Listed(_) => {
+                    panic!("{} has lost its context", self.id)
+                }
             };
             let mut delay_us = None;
             for effect in effects {

@@ -2,8 +2,9 @@
 //!
 //! An invariant fails when the damage shows, which can be long after the mistake. So the run is
 //! replayed as a list of turns, and the first turn that breaks a rule of Raft or Paxos is the
-//! misstep, unless a misspelt field has come before it. If there is neither, it is the turn that
-//! made the state or the reply which the invariant objects to, or the one at which the run got stuck.
+//! misstep. If there is none, it is the turn that made the state or the reply which the invariant
+//! objects to, or the one at which the run got stuck. A name that looks misspelt in the text of the
+//! program is only a guess, and never hides what was observed.
 //!
 //! Invariant: the rules only explain a failure. They never decide a verdict, because a correct
 //! design may use other names, or do without a rule.
@@ -108,11 +109,14 @@ impl Misstep {
             None => run.source == FAILED_CHECK,
         };
         let source = Source::new(run.program.as_ref(), starter);
-        let mut finding = first_mistake(&turns, &source)
-            .or_else(|| violating(&turns, invariant?))
-            .or_else(|| is_stall.then(|| stall::find(&turns, &source, workload_of(run)))?)
-            .or_else(|| election::splits_every_vote(&turns))
-            .or_else(|| election::keeps_old_leader(&turns).filter(|_| invariant.is_none()))?;
+        let symptom = || {
+            invariant
+                .and_then(|invariant| violating(&turns, invariant))
+                .or_else(|| is_stall.then(|| stall::find(&turns, &source, workload_of(run)))?)
+                .or_else(|| election::splits_every_vote(&turns))
+                .or_else(|| election::keeps_old_leader(&turns).filter(|_| invariant.is_none()))
+        };
+        let mut finding = broken_rule(&turns).or_else(|| with_guess(symptom(), &turns, &source))?;
         if is_stall && let Some(consequence) = stall::consequence(&turns, &source, &finding) {
             finding.mistake = format!("{} {consequence}", finding.mistake);
         }
@@ -139,13 +143,31 @@ impl Misstep {
     }
 }
 
-/// The earliest turn that has a wrong field or breaks a rule.
-fn first_mistake(turns: &Turns, source: &Source<'_>) -> Option<Finding> {
+/// The earliest turn that breaks a rule.
+fn broken_rule(turns: &Turns) -> Option<Finding> {
     let rules =
         [restart::RULES, election::RULES, raft::RULES, paxos::RULES, acceptor::RULES].concat();
-    let broken = (0..turns.all.len()).find_map(|at| rules.iter().find_map(|rule| rule(turns, at)));
-    let found = [fields::mismatch(turns, source), fields::misspelt_timer(turns, source), broken];
-    found.into_iter().flatten().min_by_key(|finding| finding.turn)
+    (0..turns.all.len()).find_map(|at| rules.iter().find_map(|rule| rule(turns, at)))
+}
+
+/// Adds a misspelt name to the turn in which a failure shows. It takes the place of that turn only
+/// if it is in the very message which had no effect there.
+fn with_guess(symptom: Option<Finding>, turns: &Turns, source: &Source) -> Option<Finding> {
+    let guess = fields::mismatch(turns, source).or_else(|| fields::misspelt_timer(turns, source));
+    let (symptom, guess) = match (symptom, guess) {
+        (Some(symptom), Some(guess)) => (symptom, guess),
+        (symptom, guess) => return symptom.or(guess),
+    };
+    let subject = if let Clue::Sent(message) = &guess.clue {
+        message.kind()
+    } else {
+        turns.all[guess.turn].input.subject()
+    };
+    let turn = &turns.all[symptom.turn];
+    if turn.input.subject() == subject && turn.sent.iter().all(turns::is_refusal) {
+        return Some(guess);
+    }
+    Some(Finding { mistake: format!("{} Also, {}", symptom.mistake, guess.mistake), ..symptom })
 }
 
 /// The turn whose result violates an invariant. An invariant of progress has none.

@@ -11,7 +11,7 @@ mod variants;
 
 use std::ops::RangeInclusive;
 
-use synod_exercises::{BUILT_IN, BuiltIn, CheckKind, Options, Report, Status, Step};
+use synod_exercises::{BUILT_IN, BuiltIn, CheckKind, Failure, Options, Report, Status, Step};
 
 use self::mistakes::{MISTAKES, Mistake};
 use crate::common::{report_of, report_until_failure, rows};
@@ -63,12 +63,22 @@ fn schedule_seeds() -> RangeInclusive<u64> {
 }
 
 /// Asserts that `code` fails this schedule, by violating this invariant or else by a condition.
-fn assert_fails(name: &str, step: &Step, code: &str, schedule: &str, violates: Option<&str>) {
-    for seed in schedule_seeds() {
+/// Returns the failure that a student sees.
+fn assert_fails(
+    name: &str,
+    step: &Step,
+    code: &str,
+    schedule: &str,
+    violates: Option<&str>,
+) -> Failure {
+    let failures = schedule_seeds().map(|seed| {
         let report = play(step, code, seed, |title| title == schedule);
-        let invariant = report.first_failure().map(|(_, failure)| failure.invariant.as_deref());
+        let failure = report.first_failure().map(|(_, failure)| failure.clone());
+        let invariant = failure.as_ref().map(|failure| failure.invariant.as_deref());
         assert_eq!(invariant, Some(violates), "{name}, seed {seed}: {}", rows(&report));
-    }
+        failure.expect("it has failed")
+    });
+    failures.collect::<Vec<_>>().swap_remove(0)
 }
 
 /// Asserts that `code` passes every schedule, and at least `seeds` random runs in all.
@@ -211,12 +221,24 @@ fn starters_fail_for_their_task() {
 #[test]
 #[ignore = "slow: runs the checks of an exercise"]
 fn mistakes_are_caught() {
+    let mut explanations = Vec::new();
     for Mistake { name, step: key, edits, schedule, violates } in MISTAKES {
         let step = step(key);
         let correct = solution(&step).to_owned();
         let code = edits.iter().fold(correct, |code, (find, replace)| edit(&code, find, replace));
-        assert_fails(name, &step, &code, schedule, *violates);
+        let failure = assert_fails(name, &step, &code, schedule, *violates);
+        let (mistake, suspect) = match failure.misstep {
+            Some(misstep) => (misstep.mistake, misstep.suspect),
+            None => ("No step is to blame.".to_owned(), None),
+        };
+        let marked = suspect.map_or("no line".to_owned(), |suspect| {
+            let line = code.lines().nth(suspect.line as usize - 1).expect("the line exists");
+            let function = suspect.path.last().map_or("", |block| &block.name);
+            format!("{function}, line {}: {}", suspect.line, line.trim())
+        });
+        explanations.push(format!("{key}: {name}\n  {mistake}\n  {marked}\n"));
     }
+    expect_test::expect_file!["built_in/mistakes.txt"].assert_eq(&explanations.concat());
 }
 
 #[test]

@@ -38,7 +38,7 @@ pub use javascript::Log;
 pub use javascript::problem::files as problem_files;
 pub use javascript::{
     Json, Location, Message, Node, Note, Report, ServerNote, Values, Verdict, Workload, essence,
-    install_engine, printable,
+    install_engine, list, listing, printable,
 };
 pub use maelstrom::{has_maelstrom_rules, has_services, initialising_until_us, with_program};
 pub use nodes::{

@@ -36,6 +36,7 @@ pub(crate) fn install() {
             }
             Request::Step { .. } => calls.steps += 1,
             Request::Drop { .. } => calls.drops += 1,
+            Request::List { .. } => {}
         }
         CALLS.set(calls);
         javascript_engine::execute(request)

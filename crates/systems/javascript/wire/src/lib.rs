@@ -4,8 +4,11 @@
 //! *context* is one running copy of a program: one node, from its start to its crash.
 
 pub mod limits;
+pub mod listing;
 
 use serde::{Deserialize, Serialize};
+
+use self::listing::Listing;
 
 /// Sends a [`Request`] to an engine, and returns its [`Response`]. Both are JSON.
 pub type Execute = fn(&str) -> String;
@@ -38,6 +41,13 @@ pub enum Request {
     Drop {
         /// The context.
         context: u32,
+    },
+    /// Parses a file, and runs nothing.
+    List {
+        /// Its name.
+        name: String,
+        /// Its text.
+        text: String,
     },
 }
 
@@ -105,6 +115,8 @@ pub enum Response {
     Failed(Vec<Effect>, Failure),
     /// The context does not exist, because the engine has been restarted.
     UnknownContext,
+    /// The answer to [`Request::List`].
+    Listed(Listing),
 }
 
 /// Something that the code did.

@@ -195,7 +195,10 @@ impl Marks<'_> {
         self.operand(expression, name, &|this| {
             this.callee(callee)?;
             this.at_own(call, &|this| {
-                this.site().expect("it has just been entered").callee.clone_from(&quoted);
+                let site = this.site().expect("it has just been entered");
+                site.callee.clone_from(&quoted);
+                let is_spread = call.args().iter().any(|it| matches!(it, Expression::Spread(_)));
+                site.arguments = (!is_spread).then_some(call.args().len());
                 this.arguments(call.args())
             })
         })

@@ -7,7 +7,8 @@
 //! Others avoid boa's bugs: `keys` turns its caches off, `receivers` keeps `this`, `early` and
 //! `hoisting` correct the scope of names, and `workarounds` does the rest.
 //! A file runs with all of these edits, or is refused. Two more passes find its `links` to other
-//! modules, and the functions that were meant as `handlers`.
+//! modules, and the functions that were meant as `handlers`. `listing` describes a file to those who
+//! explain a failure.
 
 mod cases;
 mod counters;
@@ -19,6 +20,7 @@ mod hoisting;
 mod keys;
 mod labels;
 mod links;
+mod listing;
 mod marks;
 mod misread;
 mod mistakes;
@@ -47,11 +49,12 @@ use self::edit::Edits;
 use self::handlers::Candidates;
 pub use self::links::Import;
 use self::links::Links;
+pub(crate) use self::listing::list;
 use self::runtime::MARK;
 pub(crate) use self::runtime::{DECLARED, install};
 pub(crate) use self::shared::move_factory;
-use self::sites::Site;
-pub(crate) use self::sites::clarify;
+pub(crate) use self::sites::Site;
+pub(crate) use self::sites::{clarify, missing_argument};
 use self::syntax::SyntaxError;
 use self::tree::{Flow, Tree};
 use crate::host::Host;

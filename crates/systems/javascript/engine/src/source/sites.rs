@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use javascript_wire::listing::Listing;
+
 use super::edit::Edited;
 use super::runtime::STORE;
 
@@ -27,13 +29,15 @@ pub(crate) struct Site {
     pub(crate) line: u32,
     /// The function that is called here.
     pub(super) callee: Option<String>,
+    /// The number of arguments of that call, unless one is spread.
+    pub(super) arguments: Option<usize>,
     /// The values that must be objects here, each with its text if that can be quoted.
     pub(super) objects: Vec<Option<String>>,
 }
 
 impl Site {
     pub(super) fn new(line: u32) -> Self {
-        Self { line, callee: None, objects: Vec::new() }
+        Self { line, callee: None, arguments: None, objects: Vec::new() }
     }
 }
 
@@ -68,4 +72,22 @@ pub(crate) fn clarify(message: &str, site: Option<&Site>) -> Option<String> {
         }
         _ => None,
     }
+}
+
+/// If an error at `site` comes from a parameter that the `call` of its function has left out, a
+/// message about that call.
+pub(crate) fn missing_argument(
+    message: &str,
+    site: &Site,
+    call: &Site,
+    listing: impl FnOnce() -> Listing,
+) -> Option<String> {
+    let (NOT_AN_OBJECT, [Some(object)]) = (message, site.objects.as_slice()) else { return None };
+    let (callee, passed) = (call.callee.as_ref()?, call.arguments?);
+    let functions = listing().functions;
+    let function = functions.iter().rfind(|it| (it.first..=it.last).contains(&site.line))?;
+    let position = function.parameters.iter().position(|parameter| parameter == object)?;
+    let is_called = callee.rsplit('.').next() == Some(&function.name);
+    (is_called && passed <= position)
+        .then(|| format!("{callee} is called without its argument {object}"))
 }

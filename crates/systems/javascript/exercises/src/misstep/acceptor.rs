@@ -119,5 +119,5 @@ fn mentions(text: &str, (ballot, value): &Proposal) -> bool {
 }
 
 fn word_set(text: &str) -> BTreeSet<&str> {
-    words(text).map(|(_, word)| word).collect()
+    words(text).collect()
 }

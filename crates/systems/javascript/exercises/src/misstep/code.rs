@@ -1,13 +1,13 @@
 //! Finds the code that handled an input, and the line in it that a clue points to.
 //!
-//! The engine tells only which line sent a message. The rest is a guess from the names and the
-//! indentation in the text, and is marked as one.
+//! The engine tells only which line sent a message. The rest is a guess from the names in the
+//! text, and is marked as one.
 
 use javascript_model::{Location, Message, printable};
 use serde::{Deserialize, Serialize};
 
 use super::Clue;
-use super::source::{Line, Source, Span, words};
+use super::source::{Line, Source, Span};
 use super::turns::Input;
 
 const NAME_MAX: usize = 60;
@@ -41,24 +41,24 @@ pub struct Block {
 }
 
 /// The index of a line, and the calls that lead to it from a handler.
-struct Trace<'a> {
-    path: Vec<Span<'a>>,
+struct Trace {
+    path: Vec<Span>,
     index: usize,
 }
 
-pub(super) fn suspect(source: &Source<'_>, input: &Input, clue: &Clue) -> Option<Suspect> {
+pub(super) fn suspect(source: &Source, input: &Input, clue: &Clue) -> Option<Suspect> {
     let handler = source.handler(input);
-    let find = |is_it: &dyn Fn(&Line<'_>) -> bool| {
+    let find = |is_it: &dyn Fn(&Line) -> bool| {
         let mut starts = handler.iter().chain(source.function(input.entry()));
         starts.find_map(|start| search(source, start, is_it))
     };
     let change = |key: &str| {
-        let trace = find(&|line| changes(line.code, key))?;
+        let trace = find(&|line| changes(line, key))?;
         Some(guess(source, &trace, format!("changes {key}")))
     };
     let send = |message: &Message| {
         let location = message.location()?;
-        let is_it = |line: &Line<'_>| line.file == location.file && line.number == location.line;
+        let is_it = |line: &Line| line.file == location.file && line.code.number == location.line;
         Some(sender(source, message, location, find(&is_it), handler.clone()))
     };
     let subject = input.subject();
@@ -69,23 +69,22 @@ pub(super) fn suspect(source: &Source<'_>, input: &Input, clue: &Clue) -> Option
         Clue::Unsaved(key) => {
             careless_writer(source, handler.as_ref()?, key).or_else(|| change(key))
         }
-        Clue::SetTimer => {
-            find(&|line| line.code.contains("setTimer(") && line.code.contains(subject))
-                .map(|trace| guess(source, &trace, "sets the timer".to_owned()))
-        }
+        Clue::SetTimer => find(&|line| line.has("setTimer") && line.has(subject))
+            .map(|trace| guess(source, &trace, "sets the timer".to_owned())),
         Clue::Read(index, field) => {
             let path = source.paths(handler.as_ref()?).find(|path| has_line(path, *index));
             let trace = Trace { path: path.unwrap_or_default(), index: *index };
             Some(at_line(source, &trace, format!("reads {field}")))
         }
         Clue::NoChange(key) => {
-            let is_it = |line: &Line<'_>| changes(line.code, key);
+            let is_it = |line: &Line| changes(line, key);
             Some(omission(source, handler.as_ref()?, subject, &is_it, &format!("change {key}")))
         }
         Clue::NoNextStep => Some(next_step(source, handler.as_ref()?, subject)),
         Clue::NoEffect => Some(unfinished(source, handler.as_ref()?, subject)),
         // The branch itself should reply, even if it only calls a function.
-        Clue::NoAnswer => source.selector(input).and_then(|(index, _)| {
+        Clue::NoAnswer => source.selected(input).and_then(|branch| {
+            let index = branch.lines.start;
             let trace = Trace { path: vec![source.enclosing(index)?.clone()], index };
             Some(at_line(source, &trace, format!("handles {subject}")))
         }),
@@ -94,12 +93,8 @@ pub(super) fn suspect(source: &Source<'_>, input: &Input, clue: &Clue) -> Option
 }
 
 /// The nearest such line that `start` can reach. Within a function, the student's lines come first.
-fn search<'a>(
-    source: &Source<'a>,
-    start: &Span<'a>,
-    is_it: &dyn Fn(&Line<'_>) -> bool,
-) -> Option<Trace<'a>> {
-    let is_starters = |at: &usize| !source.is_changed_line(*at);
+fn search(source: &Source, start: &Span, is_it: &dyn Fn(&Line) -> bool) -> Option<Trace> {
+    let is_starters = |at: &usize| !source.is_changed(&(*at..at + 1));
     source.paths(start).find_map(|path| {
         let matching = path.last()?.lines.clone().filter(|index| is_it(&source.lines[*index]));
         Some(Trace { index: matching.min_by_key(is_starters)?, path })
@@ -107,38 +102,39 @@ fn search<'a>(
 }
 
 /// The starter's function that writes to the disk, if the student has taken a key out of it.
-fn careless_writer<'a>(source: &Source<'a>, start: &Span<'a>, key: &str) -> Option<Suspect> {
-    let trace = search(source, start, &|line| line.code.contains("disk.write("))?;
+fn careless_writer(source: &Source, start: &Span, key: &str) -> Option<Suspect> {
+    let trace = search(source, start, &|line| line.has_tokens(&["disk", ".", "write"]))?;
     let writer = trace.path.last()?;
-    let has_key = |index: usize| words(source.lines[index].code).any(|(_, word)| word == key);
-    let was_there = source.starter_defines(writer.name) && source.starter_quotes(key);
-    let is_gone = source.is_changed(writer) && !writer.lines.clone().any(has_key);
+    let has_key = |index: usize| source.lines[index].has(key);
+    let was_there = source.starter_defines(&writer.name) && source.starter_quotes(key);
+    let is_gone = source.is_changed(&writer.lines) && !writer.lines.clone().any(has_key);
     (was_there && is_gone).then(|| at_line(source, &trace, format!("should also save {key}")))
 }
 
 /// The student's function whose result becomes a `value`, if there is one.
-fn chooser<'a>(source: &Source<'a>, handler: &Span<'a>) -> Option<Suspect> {
+fn chooser(source: &Source, handler: &Span) -> Option<Suspect> {
     let path = source.paths(handler).find(|path| {
         let [.., caller, callee] = &path[..] else { return false };
-        let calls = [format!("value = {}(", callee.name), format!("value: {}(", callee.name)];
-        let is_call = |line: &Line<'_>| calls.iter().any(|call| line.code.contains(call));
-        source.is_changed(callee) && source.lines[caller.lines.clone()].iter().any(is_call)
+        let is_call = |line: &Line| {
+            ["=", ":"].into_iter().any(|sign| line.has_tokens(&["value", sign, &callee.name]))
+        };
+        source.is_changed(&callee.lines) && source.lines[caller.lines.clone()].iter().any(is_call)
     })?;
     let trace = Trace { index: path.last()?.lines.start, path };
     Some(at_line(source, &trace, "chooses the value".to_owned()))
 }
 
-fn has_line(path: &[Span<'_>], index: usize) -> bool {
+fn has_line(path: &[Span], index: usize) -> bool {
     path.last().is_some_and(|span| span.lines.contains(&index))
 }
 
 /// The line that has sent a message, or the student's call that led to it.
-fn sender<'a>(
-    source: &Source<'a>,
+fn sender(
+    source: &Source,
     message: &Message,
     location: &Location,
-    trace: Option<Trace<'a>>,
-    handler: Option<Span<'a>>,
+    trace: Option<Trace>,
+    handler: Option<Span>,
 ) -> Suspect {
     let effect = format!("sends {}", message.kind());
     if let Some(call) =
@@ -152,43 +148,40 @@ fn sender<'a>(
 }
 
 /// The line of a trace, or the student's call that leads to it.
-fn guess(source: &Source<'_>, trace: &Trace<'_>, effect: String) -> Suspect {
+fn guess(source: &Source, trace: &Trace, effect: String) -> Suspect {
     own_call(source, trace, &effect, "").unwrap_or_else(|| at_line(source, trace, effect))
 }
 
 /// If a trace ends in the starter's code, the call in the innermost function that the student has
 /// changed. Of several calls, it is the one that has the word `detail`.
-fn own_call(source: &Source<'_>, trace: &Trace<'_>, effect: &str, detail: &str) -> Option<Suspect> {
-    let depth = trace.path.iter().rposition(|span| source.is_changed(span))?;
-    let callee = trace.path.get(depth + 1)?.name;
-    let has_word =
-        |index: usize, word: &str| words(source.lines[index].code).any(|(_, own)| own == word);
-    let mut calls = trace.path[depth].lines.clone().filter(|index| has_word(*index, callee));
-    let detailed =
-        calls.clone().find(|call| source.statement(*call).any(|at| has_word(at, detail)));
+fn own_call(source: &Source, trace: &Trace, effect: &str, detail: &str) -> Option<Suspect> {
+    let depth = trace.path.iter().rposition(|span| source.is_changed(&span.lines))?;
+    let callee = &trace.path.get(depth + 1)?.name;
+    let mut calls = trace.path[depth].lines.clone().filter(|at| source.lines[*at].has(callee));
+    let detailed = calls.clone().find(|call| source.statement(*call).any(|line| line.has(detail)));
     let call = Trace { path: trace.path[..=depth].to_vec(), index: detailed.or(calls.next())? };
     Some(at_line(source, &call, format!("{effect} through {}", printable(callee, NAME_MAX))))
 }
 
 /// The line that should have ended a wait for replies: it answers the client, or begins a phase.
-fn next_step<'a>(source: &Source<'a>, handler: &Span<'a>, subject: &str) -> Suspect {
-    let replies = |line: &Line<'_>| line.code.contains(".reply(");
+fn next_step(source: &Source, handler: &Span, subject: &str) -> Suspect {
+    let replies = |line: &Line| line.has_tokens(&[".", "reply"]);
     if search(source, handler, &replies).is_some() {
         return omission(source, handler, subject, &replies, "answer the client");
     }
-    omission(source, handler, subject, &|line| line.code.contains(".send("), "send a message")
+    omission(source, handler, subject, &|line| line.has_tokens(&[".", "send"]), "send a message")
 }
 
 /// The student's line that should have run, or else the code that lacks one.
-fn omission<'a>(
-    source: &Source<'a>,
-    handler: &Span<'a>,
+fn omission(
+    source: &Source,
+    handler: &Span,
     subject: &str,
-    is_it: &dyn Fn(&Line<'_>) -> bool,
+    is_it: &dyn Fn(&Line) -> bool,
     duty: &str,
 ) -> Suspect {
     match search(source, handler, is_it) {
-        Some(trace) if trace.path.iter().any(|span| source.is_changed(span)) => {
+        Some(trace) if trace.path.iter().any(|span| source.is_changed(&span.lines)) => {
             guess(source, &trace, format!("should {duty}"))
         }
         Some(_) | None => unfinished(source, handler, subject),
@@ -196,51 +189,44 @@ fn omission<'a>(
 }
 
 /// The nearest function that the student has changed or has yet to write, or else the handler.
-fn unfinished<'a>(source: &Source<'a>, handler: &Span<'a>, subject: &str) -> Suspect {
-    let is_open = |span: &Span<'_>| source.is_changed(span) || source.is_empty(span);
+fn unfinished(source: &Source, handler: &Span, subject: &str) -> Suspect {
+    let is_open = |span: &Span| source.is_changed(&span.lines) || source.is_empty(span);
     let path = source.paths(handler).find(|path| path.last().is_some_and(is_open));
     whole(source, path.unwrap_or_else(|| vec![handler.clone()]), subject)
 }
 
 /// The first line of the function at the end of a path.
-fn whole(source: &Source<'_>, path: Vec<Span<'_>>, subject: &str) -> Suspect {
+fn whole(source: &Source, path: Vec<Span>, subject: &str) -> Suspect {
     let index = path.last().expect("a path begins with its handler").lines.start;
     at_line(source, &Trace { path, index }, format!("handles {subject}"))
 }
 
-fn at_line(source: &Source<'_>, trace: &Trace<'_>, effect: String) -> Suspect {
-    let Line { file, number, .. } = source.lines[trace.index];
+fn at_line(source: &Source, trace: &Trace, effect: String) -> Suspect {
+    let Line { file, code } = &source.lines[trace.index];
     let path = blocks(source, &trace.path);
-    Suspect { file: file.to_owned(), line: number, effect, is_guess: true, path }
+    Suspect { file: file.clone(), line: code.number, effect, is_guess: true, path }
 }
 
-fn blocks(source: &Source<'_>, path: &[Span<'_>]) -> Vec<Block> {
-    let block = |Span { name, lines }: &Span<'_>| Block {
+fn blocks(source: &Source, path: &[Span]) -> Vec<Block> {
+    let block = |Span { name, lines, .. }: &Span| Block {
         name: printable(name, NAME_MAX),
-        file: source.lines[lines.start].file.to_owned(),
-        first: source.lines[lines.start].number,
-        last: source.lines[lines.end - 1].number,
+        file: source.lines[lines.start].file.clone(),
+        first: source.lines[lines.start].code.number,
+        last: source.lines[lines.end - 1].code.number,
     };
     path.iter().map(block).collect()
 }
 
-/// Whether a line appears to change the variable behind a key of the report.
-fn changes(code: &str, key: &str) -> bool {
-    let is_variable = |word: &str| match key {
-        "term" => matches!(word, "term" | "currentTerm"),
+/// Whether a line changes the variable behind a key of the report.
+fn changes(line: &Line, key: &str) -> bool {
+    line.code.changes.iter().any(|name| match key {
+        "term" => name == "term" || name == "currentTerm",
         // Only a change to the leader's role is ever a misstep.
-        "role" => matches!(word, "role" | "state") && code.to_lowercase().contains("leader"),
-        _ => word == key,
-    };
-    words(code).filter(|(_, word)| is_variable(word)).any(|(offset, word)| {
-        let is_declared =
-            ["const", "let", "var"].iter().any(|it| code[..offset].trim_end().ends_with(it));
-        let after = &code[offset + word.len()..];
-        let element = after.strip_prefix('[').and_then(|it| Some(it.split_once(']')?.1));
-        let after = element.or_else(|| after.strip_prefix(".length")).unwrap_or(after).trim_start();
-        let is_assigned = after.strip_prefix('=').is_some_and(|it| !it.starts_with(['=', '>']));
-        let operators = ["+=", "++", "??=", ".push(", ".splice(", ".pop("];
-        !is_declared && (is_assigned || operators.iter().any(|it| after.starts_with(it)))
+        "role" => {
+            (name == "role" || name == "state")
+                && line.words().any(|word| word.eq_ignore_ascii_case("leader"))
+        }
+        _ => name == key,
     })
 }
 
@@ -257,6 +243,7 @@ mod tests {
     }
 
     fn guess_with_starter(code: &str, starter: &str) -> Option<(String, u32)> {
+        javascript_model::install_engine(javascript_engine::execute);
         let message = Message::new(r#"{"type":"Vote"}"#);
         let input = Input::Message { from: NodeId(0), message, sent_in: Some(0) };
         let program = Program::new(code);
@@ -286,7 +273,13 @@ mod tests {
         let code = "class A {\n  onMessage(m) {\n    if (m.type == 'Ask') {\n      this.votedFor = 1;\n    \
                     } else if (m.type == 'Vote') {\n      if (this.votedFor === 1) return;\n      \
                     this.votedFor = 2;\n    }\n  }\n}";
-        assert_eq!(guess(code), Some(("onMessage 5-8".to_owned(), 7)));
+        assert_eq!(guess(code), Some(("onMessage 5-7".to_owned(), 7)));
+    }
+
+    #[test]
+    fn layout_and_comments_do_not_matter() {
+        let code = "function onMessage(m)\n{\n/* Once\nvotedFor = 1; */\nlog('votedFor = 2');\nvotedFor = 3;\n}";
+        assert_eq!(guess(code), Some(("onMessage 1-7".to_owned(), 6)));
     }
 
     #[test]

@@ -4,12 +4,12 @@ use javascript_model::{Vote, printable};
 use protocol::{NodeId, NodeSet};
 use view_model::format_duration;
 
-use super::source::{Source, words};
+use super::source::{Line, Source};
 use super::turns::{Input, Turn, Turns};
 use super::{Clue, Finding, Rule};
 
 pub(super) const RULES: &[Rule] =
-    &[votes_twice, changes_vote, leads_without_majority, follows_other_server];
+    &[keeps_term, votes_twice, changes_vote, leads_without_majority, follows_other_server];
 
 const KEEP_VOTE: &str = "When may a server give up its vote, and when must it keep it?";
 /// Campaigns that begin this close together cross each other in the network.
@@ -17,6 +17,20 @@ const SIMULTANEOUS_US: u64 = 15_000;
 /// With random timeouts, this many equal ones in a row do not happen.
 const EQUAL_TIMEOUTS: usize = 3;
 const ROLE_MAX: usize = 16;
+
+/// A server times out and votes for itself, but stays in its term.
+fn keeps_term(turns: &Turns, index: usize) -> Option<Finding> {
+    let turn = &turns.all[index];
+    let (server, term) = (turns.name(turn.server), turn.after.term()?);
+    let votes_for_itself =
+        turn.changes("votedFor") && turn.after.voted_for().is_some_and(|vote| vote == server);
+    if !matches!(turn.input, Input::Timer(_)) || !votes_for_itself || turn.changes("term") {
+        return None;
+    }
+    let mistake = format!("{server} timed out and voted for itself, but stayed in term {term}.");
+    let question = "A server has one vote in each term. Which term is a new election for?";
+    Some(Finding { turn: index, mistake, question, clue: Clue::NoEffect })
+}
 
 /// A server gives a second vote in one term. The misstep is where it lost track of the first.
 fn votes_twice(turns: &Turns, index: usize) -> Option<Finding> {
@@ -110,8 +124,31 @@ fn leads_without_majority(turns: &Turns, index: usize) -> Option<Finding> {
         "{server} became the leader, although only {count} of {servers} servers had voted for it \
          in term {term}."
     );
+    if let Some(campaign) = campaign_with_old_votes(turns, index) {
+        let mistake = format!("{mistake} It had received others before it began that term.");
+        let question = "Which votes does a candidate have when it begins a new term?";
+        return Some(Finding { turn: campaign, mistake, question, clue: Clue::NoEffect });
+    }
     let question = "Which votes did the candidate count, and were they from different servers and of this term?";
     Some(Finding { turn: index, mistake, question, clue: Clue::Changed("role") })
+}
+
+/// The turn in which a new leader began its term, if all the votes that have arrived since are too
+/// few, but those of its earlier terms make up for that.
+fn campaign_with_old_votes(turns: &Turns, win: usize) -> Option<usize> {
+    let is_vote = |turn: &Turn| {
+        let sender = turns.received(turn).filter(|(reply, _)| reply.is_reply());
+        sender.and_then(|(_, it)| it.vote).is_some_and(|vote| vote.candidate == turn.server)
+    };
+    let (campaign, _) = turns.earlier(win).find(|(_, turn)| turn.changes("term"))?;
+    let votes_before = |index| {
+        let life = turns.earlier(index).take_while(|(_, turn)| !turn.is_start());
+        life.filter(|(_, turn)| is_vote(turn)).count()
+    };
+    // Its own vote, and the one that it has just received.
+    let all = votes_before(win) + 2;
+    let old = votes_before(campaign);
+    (all - old < turns.majority() && turns.majority() <= all).then_some(campaign)
 }
 
 fn follows_other_server(turns: &Turns, index: usize) -> Option<Finding> {
@@ -133,13 +170,13 @@ fn follows_other_server(turns: &Turns, index: usize) -> Option<Finding> {
 /// A server asks for votes in a role in which the code counts none, and nobody ever leads.
 pub(super) fn campaigns_in_wrong_role(
     turns: &Turns,
-    source: &Source<'_>,
+    source: &Source,
     index: usize,
 ) -> Option<Finding> {
     let turn = Some(&turns.all[index]).filter(|turn| matches!(turn.input, Input::Timer(_)))?;
     let term = turn.after.term().filter(|_| turn.changes("term") && !turn.sent.is_empty())?;
     let role = turn.after.json("role")?.as_text().filter(|role| role != "candidate")?;
-    let expects_candidate = source.lines.iter().any(|line| line.code.contains("== \"candidate\""));
+    let expects_candidate = source.lines.iter().any(|line| line.has("candidate"));
     if !expects_candidate || turns.all.iter().any(|other| other.after.is_leader()) {
         return None;
     }
@@ -150,7 +187,7 @@ pub(super) fn campaigns_in_wrong_role(
 }
 
 /// The votes of a majority have reached a candidate, which never leads that term.
-pub(super) fn stays_candidate(turns: &Turns, source: &Source<'_>, index: usize) -> Option<Finding> {
+pub(super) fn stays_candidate(turns: &Turns, source: &Source, index: usize) -> Option<Finding> {
     let turn = Some(&turns.all[index]).filter(|turn| turn.after.is_candidate())?;
     let term = turn.after.term()?;
     let voter = |turn: &Turn| {
@@ -188,19 +225,35 @@ pub(super) fn stays_candidate(turns: &Turns, source: &Source<'_>, index: usize) 
 }
 
 /// Whether the code for a vote adds to a variable, in which that for a campaign counts no vote.
-fn omits_own_vote(source: &Source<'_>, campaign: &Input, vote: &Input) -> bool {
+fn omits_own_vote(source: &Source, campaign: &Input, vote: &Input) -> bool {
     let (counting, starting) = (source.reachable(vote), source.reachable(campaign));
-    let tally = counting.iter().find_map(|code| {
-        let operators = [".add(", ".push(", "++", " += "];
-        let (before, _) = operators.iter().find_map(|operator| code.split_once(operator))?;
-        Some((*code, words(before).last()?.1))
-    });
-    let Some((addition, tally)) = tally else { return false };
-    let has = |code: &str, word: &str| words(code).any(|(_, own)| own == word);
+    let Some(addition) = counting.iter().find(|line| !line.code.additions.is_empty()) else {
+        return false;
+    };
+    let tally = &addition.code.additions[0];
+    let is_addition = |line: &&Line| line.code.tokens == addition.code.tokens;
     // The campaign may begin with one vote, or the comparison may add it.
     let has_own =
-        |code: &&str| has(code, tally) && *code != addition && (has(code, "id") || has(code, "1"));
-    !starting.contains(&addition) && !starting.iter().chain(&counting).any(has_own)
+        |line: &&Line| line.has(tally) && !is_addition(line) && (line.has("id") || line.has("1"));
+    !starting.iter().any(is_addition) && !starting.iter().chain(&counting).any(has_own)
+}
+
+/// A candidate waits for ever, because its last campaign has set no timer.
+pub(super) fn campaigns_once(turns: &Turns) -> Option<Finding> {
+    let index = turns.servers.iter().find_map(|server| {
+        let (index, last) = turns.all.iter().enumerate().rfind(|(_, turn)| {
+            turn.server == *server && (turn.sets_timer || turn.message().is_none())
+        })?;
+        let is_waiting = turns.report(*server, turns.all.len() - 1)?.is_candidate();
+        (is_campaign(last) && !last.sets_timer && is_waiting).then_some(index)
+    })?;
+    let turn = &turns.all[index];
+    let (server, term) = (turns.name(turn.server), turn.after.term()?);
+    let mistake = format!(
+        "{server} became a candidate in term {term}, but set no timer, so it never tried again."
+    );
+    let question = "A timer expires only once. What makes a candidate try again if nobody wins?";
+    Some(Finding { turn: index, mistake, question, clue: Clue::NoEffect })
 }
 
 /// The run ends as a server enters a term, and keeps the leader of an earlier one.

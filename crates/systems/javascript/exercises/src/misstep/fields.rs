@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use javascript_model::{Message, printable};
 use run_format::likely_match;
 
-use super::source::{QUOTES, Source, Span, words};
+use super::source::{Source, Span};
 use super::turns::{Input, Turns, is_refusal};
 use super::{Clue, Finding};
 
@@ -24,7 +24,7 @@ struct Read<'a> {
 }
 
 /// The first turn that has sent or read a message with a wrong or missing field.
-pub(super) fn mismatch(turns: &Turns, source: &Source<'_>) -> Option<Finding> {
+pub(super) fn mismatch(turns: &Turns, source: &Source) -> Option<Finding> {
     let mut seen = BTreeSet::new();
     turns.all.iter().enumerate().find_map(|(index, turn)| {
         // A refusal may well have fewer fields.
@@ -35,7 +35,7 @@ pub(super) fn mismatch(turns: &Turns, source: &Source<'_>) -> Option<Finding> {
 }
 
 /// Compares the fields of a type of message with those that its handler reads.
-fn examine(turns: &Turns, source: &Source<'_>, index: usize, message: &Message) -> Option<Finding> {
+fn examine(turns: &Turns, source: &Source, index: usize, message: &Message) -> Option<Finding> {
     let turn = &turns.all[index];
     let kind = message.kind();
     // One function often reads the fields of all requests.
@@ -80,16 +80,14 @@ fn examine(turns: &Turns, source: &Source<'_>, index: usize, message: &Message) 
 }
 
 /// The first expiry of a timer for whose name `onTimer` has no branch, but one for a similar name.
-pub(super) fn misspelt_timer(turns: &Turns, source: &Source<'_>) -> Option<Finding> {
-    let lines = &source.lines[source.function("onTimer")?.lines.clone()];
+pub(super) fn misspelt_timer(turns: &Turns, source: &Source) -> Option<Finding> {
     let mut seen = BTreeSet::new();
     turns.all.iter().enumerate().find_map(|(index, turn)| {
         let Input::Timer(name) = turn.input else { return None };
-        if !seen.insert(name) || !turn.has_no_effect() || source.selector(&turn.input).is_some() {
+        if !seen.insert(name) || !turn.has_no_effect() || source.selected(&turn.input).is_some() {
             return None;
         }
-        let quoted = lines.iter().flat_map(|line| line.code.split(QUOTES).skip(1).step_by(2));
-        let other = similar(name, quoted).filter(|other| *other != name)?;
+        let other = similar(name, source.branches_in("onTimer").map(|branch| &*branch.name))?;
         let mistake = format!(
             "{} did nothing, because onTimer has a branch for “{}”, but none for “{name}”.",
             turns.name(turn.server),
@@ -110,80 +108,39 @@ fn similar<'n>(field: &str, names: impl Iterator<Item = &'n str>) -> Option<&'n 
 
 /// What is read from a message on the way to its handler, in that, and in the functions to which
 /// the handler passes it under the same name.
-fn reads<'a>(source: &Source<'a>, input: &Input) -> Vec<Read<'a>> {
+fn reads<'a>(source: &'a Source, input: &Input) -> Vec<Read<'a>> {
     let (Some(entry), Some(handler)) = (source.function(input.entry()), source.handler(input))
     else {
         return Vec::new();
     };
     let own = source.enclosing(handler.lines.start);
-    let Some(name) = own.and_then(|function| last_parameter(source, function)) else {
+    let Some(name) = own.and_then(last_parameter) else {
         return Vec::new();
     };
     let mut lines: Vec<usize> = handler.lines.clone().collect();
     for path in source.paths(&handler).skip(1).take_while(|path| path.len() == 2) {
-        if path[1].name != entry.name && last_parameter(source, &path[1]) == Some(name) {
+        if path[1].name != entry.name && last_parameter(&path[1]) == Some(name) {
             lines.extend(path[1].lines.clone());
         }
     }
     // The lines before the first branch are for every type.
-    let is_common = |at: &usize| words(source.lines[*at].code).all(|(_, word)| word != "type");
-    lines.extend(entry.lines.clone().take_while(is_common));
+    lines.extend(entry.lines.clone().take_while(|at| !source.lines[*at].has("type")));
     let read = |line: usize| {
-        fields_of(source.lines[line].code, name).into_iter().map(move |field| Read { line, field })
+        let reads = source.lines[line].code.reads.iter().filter(|(variable, _)| variable == name);
+        reads.map(move |(_, field)| Read { line, field })
     };
     lines.into_iter().flat_map(read).collect()
 }
 
 /// The name that a handler gives to its message or request.
-fn last_parameter<'a>(source: &Source<'a>, function: &Span<'_>) -> Option<&'a str> {
-    let (_, rest) = source.lines[function.lines.start].code.split_once('(')?;
-    let (parameters, _) = rest.split_once(')').filter(|(inside, _)| !inside.contains('{'))?;
-    let (_, name) = words(parameters.rsplit(',').next()?).next()?;
-    Some(name).filter(|name| !matches!(*name, "node" | "from"))
+fn last_parameter(function: &Span) -> Option<&str> {
+    let name = function.parameters.last()?.as_str();
+    (!matches!(name, "" | "node" | "from")).then_some(name)
 }
 
-/// The fields that a line reads from a variable: `msg.term`, `const { term } = msg`.
-fn fields_of<'a>(code: &'a str, variable: &str) -> Vec<&'a str> {
-    let mut fields = Vec::new();
-    for (offset, _) in words(code).filter(|(_, word)| *word == variable) {
-        let (before, after) = (&code[..offset], &code[offset + variable.len()..]);
-        if let Some(rest) = after.strip_prefix('.') {
-            let field = words(rest).next().filter(|(at, _)| *at == 0 && !before.ends_with('.'));
-            let is_method = |field: &str| rest[field.len()..].starts_with('(');
-            fields.extend(field.map(|(_, field)| field).filter(|field| !is_method(field)));
-        } else if let Some(pattern) = before.strip_suffix("} = ")
-            && let Some((_, pattern)) = pattern.rsplit_once('{')
-        {
-            let named = pattern.split(',').filter(|part| !part.contains("..."));
-            fields.extend(named.filter_map(|part| Some(words(part).next()?.1)));
-        }
-    }
-    fields
-}
-
-/// Whether the program may give some message this field: it has the name other than as a read.
-fn is_written(source: &Source<'_>, field: &str) -> bool {
-    source.lines.iter().any(|line| {
-        words(line.code).filter(|(_, word)| *word == field).any(|(offset, _)| {
-            let after = line.code[offset + field.len()..].trim_start();
-            let is_assigned = after.starts_with('=') && !after.starts_with("==");
-            is_assigned || !line.code[..offset].ends_with('.')
-        })
-    })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn finds_the_fields_that_a_line_reads() {
-        for (code, expected) in [
-            ("if (msg.term > a.msg.b) f(msg, msg.entries.length);", &["term", "entries"][..]),
-            ("const { a, b: c, ...rest } = msg;", &["a", "b"]),
-            ("msg.toString(); message.a; send({ ...msg });", &[]),
-        ] {
-            assert_eq!(fields_of(code, "msg"), expected, "{code}");
-        }
-    }
+/// Whether the program may give some message this field.
+fn is_written(source: &Source, field: &str) -> bool {
+    let mut names =
+        source.lines.iter().flat_map(|line| line.code.keys.iter().chain(&line.code.changes));
+    names.any(|name| name == field)
 }

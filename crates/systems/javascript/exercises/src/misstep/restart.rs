@@ -50,7 +50,13 @@ pub(super) fn ignores_disk(
     let (_, last) = turns.earlier(restart).next()?;
     let saved = turns.all[restart].disk.get(name)?;
     let was_written = turns.all[change].disk.get(name) != before.disk.get(name);
-    if !was_written || last.disk.get(name) != Some(saved) {
+    // The turn may have written an older value. A report need not have the form of the disk, and
+    // may lack the key, but for `accepted` and `round` a turn has only one value to write.
+    let is_new_value = match key {
+        "accepted" | "round" => !saved.is_null(),
+        _ => turns.all[change].after.get(key) == Some(saved),
+    };
+    if !was_written || !is_new_value || last.disk.get(name) != Some(saved) {
         return None;
     }
     let server = turns.name(last.server);

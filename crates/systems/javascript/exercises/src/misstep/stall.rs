@@ -17,7 +17,7 @@ use crate::player::ELECTION_TIMER;
 const WAIT_US: u64 = 300_000;
 
 /// The turn at which a run got stuck, if its messages show one.
-pub(super) fn find(turns: &Turns, source: &Source<'_>, workload: Workload) -> Option<Finding> {
+pub(super) fn find(turns: &Turns, source: &Source, workload: Workload) -> Option<Finding> {
     let needs_quorum = match workload {
         Workload::Election | Workload::Consensus | Workload::LinKv | Workload::Register => true,
         Workload::Echo
@@ -30,21 +30,22 @@ pub(super) fn find(turns: &Turns, source: &Source<'_>, workload: Workload) -> Op
         Workload::Custom => return None,
     };
     let finding = if needs_quorum { stuck_round(turns, source) } else { unanswered_request(turns) };
-    let finding = finding.or_else(|| ignored_type(turns))?;
+    let finding =
+        finding.or_else(|| election::campaigns_once(turns)).or_else(|| ignored_type(turns))?;
     Some(unknown_type(turns, source, finding.turn).unwrap_or(finding))
 }
 
 /// A sentence about the handler in which the message of a finding has had no effect.
-pub(super) fn consequence(turns: &Turns, source: &Source<'_>, finding: &Finding) -> Option<String> {
+pub(super) fn consequence(turns: &Turns, source: &Source, finding: &Finding) -> Option<String> {
     let Clue::Sent(message) = &finding.clue else { return None };
     let arrival = turns.all[finding.turn..].iter().find(|turn| turn.message() == Some(message))?;
-    source.selector(&arrival.input).filter(|_| arrival.has_no_effect() && !is_refusal(message))?;
+    source.selected(&arrival.input).filter(|_| arrival.has_no_effect() && !is_refusal(message))?;
     let (handler, receiver) = (source.handler(&arrival.input)?.name, turns.name(arrival.server));
     Some(format!("That {} had no effect in {handler} of {receiver}.", message.kind()))
 }
 
 /// The step at which an election, a ballot or the replication of an entry ends.
-fn stuck_round(turns: &Turns, source: &Source<'_>) -> Option<Finding> {
+fn stuck_round(turns: &Turns, source: &Source) -> Option<Finding> {
     let lost_election = || {
         (0..turns.all.len()).find_map(|at| {
             election::campaigns_in_wrong_role(turns, source, at)
@@ -291,12 +292,12 @@ fn ignored_type(turns: &Turns) -> Option<Finding> {
 }
 
 /// The message of a turn has a type that neither the handlers nor the starter know.
-fn unknown_type(turns: &Turns, source: &Source<'_>, index: usize) -> Option<Finding> {
+fn unknown_type(turns: &Turns, source: &Source, index: usize) -> Option<Finding> {
     let turn = &turns.all[index];
     let (message, sender) = turns.received(turn)?;
     let kind = message.kind();
-    if source.selector(&turn.input).is_some() || !turn.sent.is_empty() || !source.selects_by_type()
-    {
+    let has_branches = source.branches_in("onMessage").next().is_some();
+    if source.selected(&turn.input).is_some() || !turn.sent.is_empty() || !has_branches {
         return None;
     }
     let question = "Is the type spelt alike where it is sent and where it is handled?";

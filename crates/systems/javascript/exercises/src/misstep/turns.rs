@@ -27,6 +27,7 @@ pub(super) struct Turn {
     pub(super) receivers: NodeSet,
     /// Whether it has written to its disk, or set or cleared a timer.
     pub(super) uses_disk_or_timer: bool,
+    pub(super) sets_timer: bool,
     pub(super) vote: Option<Vote>,
     /// Whether one of those messages has arrived.
     pub(super) is_heard: bool,
@@ -196,6 +197,7 @@ impl Turns {
             sent,
             receivers,
             uses_disk_or_timer,
+            sets_timer: player.events.iter().any(|event| matches!(event, Event::TimerSet { .. })),
             vote: self.votes.observe(world, &player.events),
             is_heard: false,
         });

@@ -108,6 +108,75 @@ fn election_bugs_are_explained() {
 }
 
 #[test]
+fn gaps_in_a_campaign_are_marked_there() {
+    let marked = ("startElection", "function startElection(");
+    let bugs = [
+        Bug {
+            edits: &[("resetElectionTimer(node);\n  for (const peer", "for (const peer")],
+            schedule: "A voter restarts",
+            mistake: "s3 became a candidate in term 1, but set no timer, so it never tried again.",
+            marked,
+        },
+        Bug {
+            edits: &[("  currentTerm += 1;\n", "")],
+            schedule: "A late candidate",
+            mistake: "s1 timed out and voted for itself, but stayed in term 0.",
+            marked,
+        },
+        Bug {
+            edits: &[("votedFor = node.id;\n  votes = new Set();", "votedFor = node.id;")],
+            schedule: "A second campaign",
+            mistake: "It had received others before it began that term.",
+            marked,
+        },
+    ];
+    assert_explained("raft/election", &bugs);
+}
+
+#[test]
+fn harmless_text_takes_no_blame() {
+    const UNSAVED: (&str, &str) = ("votedFor = from;\n    persist(node);", "votedFor = from;");
+    const MISCOUNTED: (&str, &str) = ("votes.size", "votes.length");
+    const COMMENT: (&str, &str) =
+        ("&& msg.granted) {", "&& msg.granted) { /* Not\nmsg.voteGranted */");
+    const FALLBACK: (&str, &str) = ("msg.granted", "(msg.granted || msg.voteGranted)");
+    const PRINTED: (&str, &str) =
+        ("countVote(node, from);", "console.log(msg.voter);\ncountVote(node, from);");
+    let unsaved = |edits| Bug {
+        edits,
+        schedule: "A voter restarts",
+        mistake: "ms.",
+        marked: ("onRequestVote", "votedFor = from;"),
+    };
+    let miscounted = |edits| Bug {
+        edits,
+        schedule: "Two candidates",
+        mistake: "s1 had 2 of 3 votes, but stayed a candidate.",
+        marked: ("countVote", "becomeLeader(node);"),
+    };
+    let bugs = [
+        unsaved(&[UNSAVED, COMMENT]),
+        unsaved(&[UNSAVED, FALLBACK]),
+        unsaved(&[UNSAVED, PRINTED]),
+        miscounted(&[MISCOUNTED, COMMENT]),
+        miscounted(&[MISCOUNTED, FALLBACK]),
+    ];
+    assert_explained("raft/election", &bugs);
+}
+
+#[test]
+fn missing_argument_is_blamed_on_the_call() {
+    let step = step("raft/election");
+    let code =
+        edits(solution(&step), &[("new Set();\n  persist(node);", "new Set();\n  persist();")]);
+    let report = play(&step, &code, 1, |title| title == "Two candidates");
+    let line = code.lines().position(|line| line.trim() == "persist();").unwrap() + 1;
+    let explanation = &report.first_failure().expect("it throws").1.explanation;
+    assert!(explanation.contains("persist is called without its argument node"), "{explanation}");
+    assert!(explanation.contains(&format!("line {line}")), "{explanation}");
+}
+
+#[test]
 fn stuck_ballots_are_explained() {
     let schedule = "One proposer";
     let bugs = [

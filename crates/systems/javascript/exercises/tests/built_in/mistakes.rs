@@ -300,6 +300,19 @@ pub(super) const MISTAKES: &[Mistake] = &[
         violates: Some("Leader Completeness"),
     },
     Mistake {
+        name: "does not save an adopted term",
+        step: "raft/commit",
+        edits: &[
+            ("leader = null;\n  persist(node);\n}", "leader = null;\n}"),
+            (
+                "> 0) {\n    persist(node);",
+                "> 0) {\n    node.disk.write(\"log\", log);\n    node.disk.sync();",
+            ),
+        ],
+        schedule: "A follower forgets its term",
+        violates: Some("Committed Entries Stay"),
+    },
+    Mistake {
         name: "restarts its timer when it refuses a vote",
         step: "raft/commit",
         edits: &[("&& isUpToDate(msg);", "&& isUpToDate(msg);\n  resetElectionTimer(node);")],
