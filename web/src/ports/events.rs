@@ -105,6 +105,11 @@ pub(crate) fn is_in_field(event: &KeyboardEvent) -> bool {
     event.target_dyn_into::<HtmlInputElement>().is_some()
 }
 
+/// Whether the key was pressed in the element with this id.
+pub(crate) fn is_in(event: &KeyboardEvent, id: &str) -> bool {
+    event.target_dyn_into::<Element>().is_some_and(|target| target.id() == id)
+}
+
 /// Captures the pointer for the event's target until it is released. Returns the size of the
 /// target's parent, in window pixels.
 pub(crate) fn grab(event: &PointerEvent) -> Option<(f64, f64)> {

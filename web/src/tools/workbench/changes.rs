@@ -7,7 +7,7 @@ use std::ops::Range;
 use similar::ChangeTag;
 use similar::algorithms::{Capture, lcs};
 
-use super::code_editor::top_level_lines;
+use super::code_editor::{names_in, top_level_lines};
 
 /// The words before the name in a declaration.
 const KEYWORDS: [&str; 7] = ["export", "async", "function", "class", "const", "let", "var"];
@@ -48,6 +48,8 @@ pub(super) struct Change {
     /// The names before it in the starter. It belongs after the last that the user's code has.
     preceding: Vec<String>,
     follows_blank_line: bool,
+    /// The variables, functions and fields that only the new version uses. Any version needs them.
+    needed: Vec<String>,
     /// Whether the user had their own version when the step began.
     pub(super) is_conflict: bool,
     /// The lines of both versions, as a difference.
@@ -68,6 +70,7 @@ pub(super) fn between(earlier: &str, starter: &str, own: &str) -> Vec<Change> {
             new: new.clone(),
             preceding: news[..index].iter().map(|other| other.name.clone()).collect(),
             follows_blank_line: starter[..new.range.start].ends_with("\n\n"),
+            needed: old.map(|old| needed_names(old, new, &news)).unwrap_or_default(),
             is_conflict: false,
             lines: difference(&old.map(Declaration::text).unwrap_or_default(), &new.text()),
         };
@@ -75,6 +78,21 @@ pub(super) fn between(earlier: &str, starter: &str, own: &str) -> Vec<Change> {
         changes.push(change);
     }
     changes
+}
+
+/// The names of the starter's declarations and the keys that `new` has, but `old` does not.
+fn needed_names(old: &Declaration, new: &Declaration, starter: &[Declaration]) -> Vec<String> {
+    let known = names_in(&old.code);
+    let is_shared =
+        |name: &str| find(starter, name).is_some() || new.code.contains(&format!(" {name}: "));
+    let added = names_in(&new.code).into_iter().filter(|name| !known.contains(name));
+    added.filter(|name| is_shared(name)).map(str::to_owned).collect()
+}
+
+/// The indices of the changes that this code still needs in a declaration that it has.
+pub(super) fn gaps(changes: &[Change], code: &str) -> Vec<usize> {
+    let owns = declarations(code);
+    (0..changes.len()).filter(|index| changes[*index].is_gap(&owns)).collect()
 }
 
 /// The standing of each change in this code.
@@ -106,6 +124,19 @@ impl Change {
             (Some(own), Some(old)) if own.code == old.code => Standing::Missing,
             (Some(_), _) => Standing::Edited,
         }
+    }
+
+    fn is_gap(&self, owns: &[Declaration]) -> bool {
+        let Some(own) = find(owns, self.name()) else { return false };
+        if self.old.as_ref().is_some_and(|old| old.code == own.code) {
+            return true;
+        }
+        // The user may have put the new lines into a function that only their version calls.
+        let given = names_in(&self.new.code);
+        let mut used = names_in(&own.code);
+        let helpers: Vec<_> = used.difference(&given).filter_map(|name| find(owns, name)).collect();
+        used.extend(helpers.iter().flat_map(|helper| names_in(&helper.code)));
+        self.needed.iter().any(|name| !used.contains(name.as_str()))
     }
 
     /// The code with the starter's version of this declaration.
@@ -185,6 +216,9 @@ fn declared_name(line: &str) -> Option<&str> {
     let is_in_name = |sign: char| sign.is_alphanumeric() || matches!(sign, '_' | '$');
     word.split(|sign| !is_in_name(sign)).next().filter(|name| !name.is_empty())
 }
+
+#[cfg(test)]
+mod course_tests;
 
 #[cfg(test)]
 mod tests {

@@ -21,9 +21,11 @@ use yew::prelude::*;
 pub(super) use self::brackets::top_level_lines;
 use self::completion::Completion;
 use self::edit::Edit;
-pub(super) use self::history::History;
+pub(super) use self::history::Histories;
+use self::history::History;
 use self::indent::Key;
 use self::search::Search;
+pub(super) use self::tokens::names_in;
 use self::tokens::{Carry, TokenKind};
 use super::EDITOR_ID;
 use crate::base::{ByAddress, Direction};
@@ -77,6 +79,8 @@ struct Editor {
     shows_keys: UseStateHandle<bool>,
     /// Whether the last key was Escape, after which Tab leaves.
     is_leaving: Rc<RefCell<bool>>,
+    /// Whether the last key has asked for the checks, so that their result matters more than the caret.
+    awaits_checks: Rc<RefCell<bool>>,
     /// The typed texts that have not come back as the property `text` yet, oldest first.
     unechoed: Rc<RefCell<Vec<String>>>,
 }
@@ -92,6 +96,7 @@ pub(crate) fn CodeEditor(props: &CodeEditorProps) -> Html {
         search: use_state_eq(|| None),
         shows_keys: use_state_eq(|| false),
         is_leaving: use_mut_ref(|| false),
+        awaits_checks: use_mut_ref(|| false),
         unechoed: use_mut_ref(Vec::new),
     };
     let Editor { area, pair, completion, search, shows_keys, .. } = &editor;
@@ -122,7 +127,10 @@ pub(crate) fn CodeEditor(props: &CodeEditorProps) -> Html {
         editor.completion.set(None);
         editor.pair.set(None);
     });
-    let onmousedown = editor.listener(|editor, _: MouseEvent| editor.completion.set(None));
+    let onmousedown = editor.listener(|editor, _: MouseEvent| {
+        editor.completion.set(None);
+        editor.awaits_checks.replace(false);
+    });
     let on_accept = editor.listener(Editor::accept);
     let on_search = editor.listener(Editor::on_search);
     let on_search_key =
@@ -205,7 +213,7 @@ fn use_browser(editor: &Editor, text: &AttrValue, marker: Option<&Marker>) {
     // A message below the editor may appear at any time, and must not cover what the user works on.
     let on_resize = editor.listener(|editor, ()| {
         if editor.area.has_focus() {
-            reveal_caret(&editor.area);
+            editor.reveal();
         } else {
             editor.area.reveal_sibling(".is-current");
         }
@@ -217,7 +225,8 @@ fn use_browser(editor: &Editor, text: &AttrValue, marker: Option<&Marker>) {
         let observer = area.on_resize(&on_resize);
         move || drop((listeners, observer))
     });
-    use_effect_with((area.clone(), marker.cloned()), |(area, _)| reveal(area));
+    let reveal = editor.listener(|editor, ()| editor.reveal());
+    use_effect_with((area.clone(), marker.cloned()), move |_| reveal.emit(()));
     use_effect_with((area.clone(), (**search).clone()), |(area, _)| {
         area.reveal_sibling(".is-current");
     });
@@ -256,6 +265,15 @@ impl Editor {
         }
     }
 
+    /// Scrolls to the marked line, or while the user types to theirs, which the marker's text may cover.
+    fn reveal(&self) {
+        if self.area.has_focus() && !*self.awaits_checks.borrow() {
+            reveal_caret(&self.area);
+        } else {
+            self.area.reveal_sibling(".is-marked");
+        }
+    }
+
     /// Follows an edit, or a move of the caret.
     fn record(&self) {
         let (text, selection) = (self.area.text(), self.area.selection());
@@ -269,6 +287,7 @@ impl Editor {
         if key == "Shift" || event.is_composing() {
             return;
         }
+        self.awaits_checks.replace(key == "Enter" && (event.ctrl_key() || event.meta_key()));
         // The browser reports a move of the caret late, and fast keys overtake that.
         self.history.borrow_mut().record(&self.area.text(), self.area.selection());
         if self.on_completion_key(event) || self.on_history_key(event) {
@@ -366,7 +385,8 @@ impl Editor {
             let selected =
                 Some(&text[selection.clone()]).filter(|it| !it.is_empty() && !it.contains('\n'));
             let query = selected.or(self.search.as_ref().map(|it| &*it.query)).unwrap_or_default();
-            self.search.set(Some(Search { query: query.to_owned(), from: selection.start }));
+            let (query, from) = (query.to_owned(), selection.start);
+            self.search.set(Some(Search { query, from, ..Search::default() }));
         }
         document::select_field(search::FIELD_ID);
     }
@@ -375,6 +395,12 @@ impl Editor {
     fn on_search(&self, command: search::Command) {
         let Some(search) = &*self.search else { return };
         let text = self.area.text();
+        if let search::Command::Replace(scope) = command
+            && let Some(edit) = search.replace(scope, &text)
+        {
+            self.search.set(Some(Search { from: edit.selection.end, ..search.clone() }));
+            return self.apply(edit);
+        }
         let next = search.after(command, &text);
         if next.is_none() {
             self.area.focus_on(search.current(&text).unwrap_or_else(|| self.area.selection()));
@@ -410,15 +436,6 @@ fn marker_bar(Marker { line, text, path, .. }: &Marker, go_to: &Callback<u32>) -
                 <ol class="marker-path" aria-label="Calls">{ for path.iter().map(function) }</ol>
             }
         </div>
-    }
-}
-
-/// Scrolls to the marked line, or while the user types to theirs, which the marker's text may cover.
-fn reveal(area: &TextArea) {
-    if area.has_focus() {
-        reveal_caret(area);
-    } else {
-        area.reveal_sibling(".is-marked");
     }
 }
 

@@ -158,6 +158,18 @@ impl<S: Store> State<S> {
                 .contains(&Standing::Missing)
     }
 
+    /// The indices of the changes that the draft still needs, until it has passed this step.
+    pub(super) fn gaps(&self) -> Vec<usize> {
+        match &self.earlier {
+            Some(earlier)
+                if self.shows(Code::Draft) && !self.passed.contains(&self.program.step) =>
+            {
+                changes::gaps(&earlier.changes, &self.program.files[0].text)
+            }
+            Some(_) | None => Vec::new(),
+        }
+    }
+
     pub(super) fn current_checks(&self) -> Option<&Checks> {
         self.checks.get(&self.program.step)
     }
@@ -241,7 +253,9 @@ impl<S: Store> Workbench for State<S> {
             WorkbenchIntent::CopyAddress => self.copy_address(workspace, fx),
             WorkbenchIntent::SelectPanel(panel) => self.select_panel(panel),
             WorkbenchIntent::MergeChanges => self.take_changes(None, workspace, fx),
-            WorkbenchIntent::TakeChange(index) => self.take_changes(Some(index), workspace, fx),
+            WorkbenchIntent::TakeChanges(indices) => {
+                self.take_changes(Some(&indices), workspace, fx);
+            }
             WorkbenchIntent::NextHint => self.hints += 1,
             WorkbenchIntent::RunChecks => self.run_checks(workspace, fx)?,
             WorkbenchIntent::LeaveReplay => self.leave_replay(workspace, fx)?,

@@ -13,9 +13,6 @@ mod splitter;
 mod summaries;
 mod task;
 
-use std::cell::RefCell;
-use std::collections::BTreeMap;
-
 use catalog::slide_checks;
 use view_model::{SettingKind, SourceKind, SourceLine};
 use yew::{Callback, Event, Html, KeyboardEvent, classes, html, use_mut_ref};
@@ -23,10 +20,9 @@ use yew::{Callback, Event, Html, KeyboardEvent, classes, html, use_mut_ref};
 use self::code_menu::CodeMenu;
 use self::splitter::Splitter;
 use self::summaries::summaries;
-use super::code_editor::{CodeEditor, History, Marker, MarkerKind};
+use super::code_editor::{CodeEditor, Histories, Marker, MarkerKind};
 use super::library::Place;
 use super::state::{DraftEvent, State};
-use crate::base::ByAddress;
 use crate::ports::storage::Store;
 use crate::ports::{events, media};
 use crate::session::CodeError;
@@ -283,12 +279,32 @@ fn origin<S: Store>(state: &State<S>, workspace: &Workspace, intent: &Callback<I
     }
 }
 
+/// Names the user's functions that still lack what this step adds to them.
+fn gaps<S: Store>(state: &State<S>, intent: &Callback<Intent>) -> Html {
+    let gaps = state.gaps();
+    let Some(earlier) = state.earlier.as_ref().filter(|_| !gaps.is_empty()) else {
+        return Html::default();
+    };
+    let names: Vec<&str> = gaps.iter().map(|index| earlier.changes[*index].name()).collect();
+    let text = format!("This step needs new lines in your {}.", names.join(", "));
+    let show = WorkbenchIntent::SelectPanel(Panel::Changes);
+    let take = WorkbenchIntent::TakeChanges(gaps);
+    let actions = html! {
+        <>
+            { button("see-gaps", "Show the lines", show, intent) }
+            { button("take-gaps", "Replace mine", take, intent) }
+        </>
+    };
+    remark("is-doubt", &text, actions)
+}
+
 /// Says whose code this is, and where it is not kept.
 fn remarks<S: Store>(state: &State<S>, workspace: &Workspace, intent: &Callback<Intent>) -> Html {
     let save = || button("save-unsaved", "Save the code", WorkbenchIntent::SaveFiles, intent);
     html! {
         <>
             { origin(state, workspace, intent) }
+            { gaps(state, intent) }
             if state.lacks_exercise() {
                 { remark(
                     "",
@@ -345,10 +361,10 @@ fn editor<S: Store>(state: &State<S>, intent: &Callback<Intent>) -> Html {
     let marker = error.or(state.source.as_ref()).filter(|it| it.file == file.name).map(marker);
     let marker = marker.or_else(|| misstep::marker(state.misstep()?, &file.name));
     let marker = marker.or_else(|| first_gap(state, &file.text));
-    let key = state.generation;
     html! {
         <Editor
-            {key}
+            generation={state.generation}
+            step={state.program.step.clone()}
             name={file.name.clone()}
             text={file.text.clone()}
             {marker}
@@ -385,6 +401,8 @@ fn first_gap<S: Store>(state: &State<S>, code: &str) -> Option<Marker> {
 
 #[derive(yew::Properties, PartialEq)]
 struct EditorProps {
+    generation: u32,
+    step: String,
     name: String,
     text: yew::AttrValue,
     marker: Option<Marker>,
@@ -393,15 +411,14 @@ struct EditorProps {
 
 /// Keeps the history of each file, and the code from being coloured again in every frame of a run.
 #[yew::function_component]
-fn Editor(EditorProps { name, text, marker, intent }: &EditorProps) -> Html {
+fn Editor(EditorProps { generation, step, name, text, marker, intent }: &EditorProps) -> Html {
     let on_change = intent.reform(|text| WorkbenchIntent::Edit(text).into());
-    let histories = use_mut_ref(BTreeMap::new);
     let line = marker.as_ref().map_or(1, |marker| marker.line);
-    let open = || ByAddress::new(RefCell::new(History::new(text, line)));
-    let history = histories.borrow_mut().entry(name.clone()).or_insert_with(open).clone();
+    let histories = use_mut_ref(Histories::default);
+    let history = histories.borrow_mut().of(*generation, format!("{step}/{name}"), text, line);
     html! {
         <CodeEditor
-            key={name.clone()}
+            key={format!("{generation}/{name}")}
             label={format!("Code of {name}")}
             text={text.clone()}
             marker={marker.clone()}

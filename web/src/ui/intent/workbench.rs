@@ -35,8 +35,8 @@ pub(crate) enum WorkbenchIntent {
     SelectPanel(Panel),
     /// Takes every change of the starter that leaves the user's own lines alone.
     MergeChanges,
-    /// Takes the change with this index, even in place of the user's own lines.
-    TakeChange(usize),
+    /// Takes the changes with these indices, even in place of the user's own lines.
+    TakeChanges(Vec<usize>),
     NextHint,
     RunChecks,
     StopChecks,

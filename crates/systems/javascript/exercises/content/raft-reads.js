@@ -277,7 +277,7 @@ function onVote(node, from, msg) {
 /** @type {(node: SynodNode, voter: string) => void} */
 function countVote(node, voter) {
   votes.add(voter);
-  if (isMajority(node, votes.size)) {
+  if (votes.size > node.all.length / 2) {
     becomeLeader(node);
   }
 }

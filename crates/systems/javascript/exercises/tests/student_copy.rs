@@ -44,7 +44,10 @@ fn starters(exercise: &Exercise) -> Vec<&str> {
 
 #[test]
 fn keeps_every_field_of_format_1() {
-    copy(FORMAT_1, &[("code/solution.js", "solve();")]);
+    copy(
+        FORMAT_1,
+        &[("code/solution.js", "solve();"), ("marked.js", "// SOLUTION\nmark();\n// END")],
+    );
 }
 
 #[test]

@@ -37,8 +37,8 @@ pub use invariants::{
 pub use javascript::Log;
 pub use javascript::problem::files as problem_files;
 pub use javascript::{
-    Json, Location, Message, Node, Note, Report, ServerNote, Values, Verdict, Workload, essence,
-    install_engine, list, listing, printable,
+    Json, Location, Message, Node, Note, Report, ServerNote, Value, Values, Verdict, Workload,
+    essence, install_engine, list, listing, printable,
 };
 pub use maelstrom::{has_maelstrom_rules, has_services, initialising_until_us, with_program};
 pub use nodes::{

@@ -2,14 +2,18 @@
 //!
 //! A browser has one history for all the fields of a page, and drops it with its text area.
 
+use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::ops::Range;
 
 use super::edit::Edit;
 use super::indent;
+use crate::base::ByAddress;
 
 /// The most steps that can be undone. Each is a copy of the file.
 const STEPS_MAX: usize = 200;
+/// The most histories that are kept.
+const HISTORIES_MAX: usize = 32;
 
 /// A text with its selection.
 struct Revision {
@@ -32,9 +36,38 @@ pub(crate) struct History {
     burst: Option<Burst>,
 }
 
+/// The histories of the files that have been open, the latest last. Each has the generation of the
+/// editor that used it last, and the name of its file.
+#[derive(Default)]
+pub(crate) struct Histories(VecDeque<(u32, String, ByAddress<RefCell<History>>)>);
+
+impl Histories {
+    /// The history of a file. An editor of a later generation continues it if it has the same text.
+    pub(crate) fn of(
+        &mut self,
+        generation: u32,
+        file: String,
+        text: &str,
+        line: u32,
+    ) -> ByAddress<RefCell<History>> {
+        let known = self.0.iter().rposition(|(used_by, name, history)| {
+            *name == file && (*used_by == generation || history.borrow().text() == text)
+        });
+        let history = match known.and_then(|index| self.0.remove(index)) {
+            Some((.., history)) => history,
+            None => ByAddress::new(RefCell::new(History::new(text, line))),
+        };
+        if self.0.len() == HISTORIES_MAX {
+            self.0.pop_front();
+        }
+        self.0.push_back((generation, file, history.clone()));
+        history
+    }
+}
+
 impl History {
     /// The history of a file that has just opened, with the caret at the start of a line.
-    pub(crate) fn new(text: &str, line: u32) -> Self {
+    fn new(text: &str, line: u32) -> Self {
         let caret = indent::line_offset(text, line);
         let present = Revision { text: text.to_owned(), selection: caret..caret };
         Self { past: VecDeque::new(), present, undone: Vec::new(), burst: None }

@@ -1,20 +1,23 @@
-//! Finds text in the code, whatever the case of its letters from a to z.
+//! Finds and replaces text in the code, whatever the case of its letters from a to z.
 
 use std::ops::Range;
 
 use yew::{Callback, Html, InputEvent, KeyboardEvent, classes, html};
 
+use super::edit::Edit;
 use crate::base::Direction;
 use crate::ports::events;
 
 pub(super) const FIELD_ID: &str = "code-search";
+const REPLACEMENT_ID: &str = "code-replacement";
 /// The most matches that are counted and highlighted.
 const MATCHES_MAX: usize = 2_000;
 
 /// An open search.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Search {
     pub(super) query: String,
+    pub(super) replacement: String,
     /// The current match is the first from this offset on, or else the first of all.
     pub(super) from: usize,
 }
@@ -22,8 +25,18 @@ pub(super) struct Search {
 /// An input of the search bar.
 pub(super) enum Command {
     Type(String),
+    TypeReplacement(String),
     Move(Direction),
+    Replace(Scope),
     Close,
+}
+
+/// The matches to replace.
+#[derive(Clone, Copy)]
+pub(super) enum Scope {
+    Current,
+    /// All that have the case of the query, so that `term` leaves `currentTerm` alone.
+    All,
 }
 
 impl Search {
@@ -47,7 +60,9 @@ impl Search {
     /// The search after a command. `None` if it closes.
     pub(super) fn after(&self, command: Command, text: &str) -> Option<Self> {
         match command {
-            Command::Type(query) => Some(Self { query, from: self.from }),
+            Command::Type(query) => Some(Self { query, ..self.clone() }),
+            Command::TypeReplacement(replacement) => Some(Self { replacement, ..self.clone() }),
+            Command::Replace(_) => Some(self.clone()),
             Command::Move(direction) => {
                 let matches = self.matches(text);
                 let distance =
@@ -57,6 +72,15 @@ impl Search {
             }
             Command::Close => None,
         }
+    }
+
+    /// `None` if nothing matches.
+    pub(super) fn replace(&self, scope: Scope, text: &str) -> Option<Edit> {
+        let current = self.current(text)?;
+        Some(match scope {
+            Scope::Current => Edit::insert(current, self.replacement.clone()),
+            Scope::All => Edit::between(text, &text.replace(&self.query, &self.replacement)),
+        })
     }
 
     /// An invisible copy of the text, in which the matches have a background.
@@ -92,20 +116,8 @@ impl Search {
                 }
             }
         };
-        let button = |label: &'static str, sign: &'static str, command: fn() -> Command| {
-            html! {
-                <button
-                    type="button"
-                    class="button quiet small"
-                    aria-label={label}
-                    title={label}
-                    data-repeats=""
-                    onclick={send.reform(move |_| command())}
-                >
-                    { sign }
-                </button>
-            }
-        };
+        let replace_one = || Command::Replace(Scope::Current);
+        let replace_all = || Command::Replace(Scope::All);
         html! {
             <div class="code-search" role="search" aria-label="Code" {onkeydown}>
                 <input
@@ -121,19 +133,59 @@ impl Search {
                     {oninput}
                 />
                 <span role="status">{ count }</span>
-                { button("Previous match", "↑", || Command::Move(Direction::Previous)) }
-                { button("Next match", "↓", || Command::Move(Direction::Next)) }
-                { button("Close the search", "✕", || Command::Close) }
+                { button("Previous match", "↑", || Command::Move(Direction::Previous), send) }
+                { button("Next match", "↓", || Command::Move(Direction::Next), send) }
+                { button("Close the search", "✕", || Command::Close, send) }
+                <div class="code-replace">
+                    <input
+                        class="field"
+                        type="text"
+                        id={REPLACEMENT_ID}
+                        aria-label="Replace with"
+                        placeholder="Replace with"
+                        value={self.replacement.clone()}
+                        autocomplete="off"
+                        autocapitalize="off"
+                        spellcheck="false"
+                        oninput={send.reform(|event: InputEvent| {
+                            Command::TypeReplacement(events::input_value(&event))
+                        })}
+                    />
+                    { button("Replace this match", "Replace", replace_one, send) }
+                    { button("Replace all with the same case", "All", replace_all, send) }
+                </div>
             </div>
         }
+    }
+}
+
+fn button(
+    label: &'static str,
+    sign: &'static str,
+    command: fn() -> Command,
+    send: &Callback<Command>,
+) -> Html {
+    html! {
+        <button
+            type="button"
+            class="button quiet small"
+            aria-label={label}
+            title={label}
+            data-repeats=""
+            onclick={send.reform(move |_| command())}
+        >
+            { sign }
+        </button>
     }
 }
 
 fn command_of(event: &KeyboardEvent) -> Option<Command> {
     let is_modified = event.ctrl_key() || event.meta_key();
     let is_enter = events::is_in_field(event) && !is_modified && !event.is_composing();
+    let is_replacement = events::is_in(event, REPLACEMENT_ID);
     let command = match event.key().as_str() {
         "Escape" => Command::Close,
+        "Enter" if is_enter && is_replacement => Command::Replace(Scope::Current),
         "Enter" if is_enter && event.shift_key() => Command::Move(Direction::Previous),
         "Enter" if is_enter => Command::Move(Direction::Next),
         _ => return None,
@@ -149,7 +201,7 @@ mod tests {
     #[test]
     fn starts_at_the_caret_and_wraps_around() {
         let text = "Log é log LOG";
-        let search = Search { query: "log".to_owned(), from: 1 };
+        let search = Search { query: "log".to_owned(), from: 1, ..Search::default() };
         let moved =
             |search: &Search, direction| search.after(Command::Move(direction), text).unwrap();
         assert_eq!(search.current(text), Some(7..10));
@@ -157,8 +209,20 @@ mod tests {
         let twice = moved(&moved(&search, Direction::Next), Direction::Next);
         assert_eq!(twice.current(text), Some(0..3));
         for query in ["", "x"] {
-            let search = Search { query: query.to_owned(), from: 0 };
+            let search = Search { query: query.to_owned(), ..Search::default() };
             assert_eq!(moved(&search, Direction::Previous).current(text), None);
         }
+    }
+
+    #[test]
+    fn replaces_one_match_or_all_with_the_same_case() {
+        let text = "term = currentTerm + term";
+        let search = Search { query: "term".to_owned(), replacement: "t".to_owned(), from: 18 };
+        let replaced = |scope| {
+            let Edit { range, text: new, .. } = search.replace(scope, text).unwrap();
+            [&text[..range.start], &new, &text[range.end..]].concat()
+        };
+        assert_eq!(replaced(Scope::Current), "term = currentTerm + t");
+        assert_eq!(replaced(Scope::All), "t = currentTerm + t");
     }
 }

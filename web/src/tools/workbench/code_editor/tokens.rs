@@ -3,6 +3,8 @@
 //! This is not a parser: a regular expression is coloured as other code, and a template literal as
 //! one string.
 
+use std::collections::BTreeSet;
+
 const KEYWORDS: &str = "async await break case catch class const continue default delete do else \
     extends finally for function if in instanceof let new of return static super switch this throw \
     try typeof var void while yield";
@@ -24,6 +26,21 @@ pub(super) enum Carry {
     Nothing,
     Comment,
     Template,
+}
+
+/// The names in some code, outside its comments and strings.
+pub(crate) fn names_in(code: &str) -> BTreeSet<&str> {
+    let mut names = BTreeSet::new();
+    let mut carry = Carry::Nothing;
+    for line in code.lines() {
+        let tokens;
+        (tokens, carry) = split(line, carry);
+        for (_, text) in tokens.into_iter().filter(|(kind, _)| *kind == TokenKind::Plain) {
+            names.extend(text.split(|sign: char| !sign.is_alphanumeric() && sign != '_'));
+        }
+    }
+    names.remove("");
+    names
 }
 
 /// The tokens of a line, which together are the whole line, and what continues on the next.

@@ -31,20 +31,22 @@ impl<S: Store> State<S> {
         }
     }
 
-    /// Edits the main file: takes one change of the starter, or else all that are safe.
+    /// Edits the main file: takes these changes of the starter, or else all that are safe.
     pub(super) fn take_changes(
         &mut self,
-        index: Option<usize>,
+        indices: Option<&[usize]>,
         workspace: &mut Workspace,
         fx: &mut Effects,
     ) {
         let Some(earlier) = &self.earlier else { return };
         let code = &self.program.files[0].text;
-        let text = match index.map(|index| earlier.changes.get(index)) {
+        let text = match indices {
             None => changes::merge(&earlier.changes, code),
-            Some(Some(change)) => change.apply(code),
-            // The click has arrived after another step has opened.
-            Some(None) => return,
+            Some(indices) => {
+                // The click may have arrived after another step has opened.
+                let chosen = indices.iter().filter_map(|index| earlier.changes.get(*index));
+                chosen.fold(code.clone(), |code, change| change.apply(&code))
+            }
         };
         self.file = 0;
         self.edit(text, workspace, fx);

@@ -49,6 +49,7 @@ pub(super) fn Changes(ChangesProps { since, changes, code, intent }: &ChangesPro
 }
 
 fn change(index: usize, change: &Change, standing: Standing, intent: &Callback<Intent>) -> Html {
+    let take = intent.reform(move |_| WorkbenchIntent::TakeChanges(vec![index]).into());
     let note = match standing {
         Standing::Missing => Html::default(),
         Standing::Taken => html! { <span class="hint">{ "✓ In your code" }</span> },
@@ -59,7 +60,7 @@ fn change(index: usize, change: &Change, standing: Standing, intent: &Callback<I
                     type="button"
                     class="button small take-change"
                     aria-label={format!("Replace mine: {}", change.name())}
-                    onclick={intent.reform(move |_| WorkbenchIntent::TakeChange(index).into())}
+                    onclick={take}
                 >
                     { "Replace mine" }
                 </button>

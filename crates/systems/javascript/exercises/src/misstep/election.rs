@@ -7,6 +7,7 @@ use view_model::format_duration;
 use super::source::{Line, Source};
 use super::turns::{Input, Turn, Turns};
 use super::{Clue, Finding, Rule};
+use crate::player::ELECTION_TIMER;
 
 pub(super) const RULES: &[Rule] =
     &[keeps_term, votes_twice, changes_vote, leads_without_majority, follows_other_server];
@@ -241,16 +242,16 @@ fn omits_own_vote(source: &Source, campaign: &Input, vote: &Input) -> bool {
 /// A candidate waits for ever, because its last campaign has set no timer.
 pub(super) fn campaigns_once(turns: &Turns) -> Option<Finding> {
     let index = turns.servers.iter().find_map(|server| {
-        let (index, last) = turns.all.iter().enumerate().rfind(|(_, turn)| {
-            turn.server == *server && (turn.sets_timer || turn.message().is_none())
-        })?;
-        let is_waiting = turns.report(*server, turns.all.len() - 1)?.is_candidate();
-        (is_campaign(last) && !last.sets_timer && is_waiting).then_some(index)
+        let own = || turns.all.iter().enumerate().filter(|(_, turn)| turn.server == *server);
+        let (index, campaign) = own().rfind(|(_, turn)| turn.changes("term"))?;
+        let is_stuck = |turn: &Turn| turn.after.is_candidate() && !turn.sets_timer;
+        let has_timed_out = matches!(campaign.input, Input::Timer(ELECTION_TIMER));
+        (has_timed_out && own().all(|(at, turn)| at < index || is_stuck(turn))).then_some(index)
     })?;
     let turn = &turns.all[index];
     let (server, term) = (turns.name(turn.server), turn.after.term()?);
     let mistake = format!(
-        "{server} became a candidate in term {term}, but set no timer, so it never tried again."
+        "{server} became a candidate in term {term}, but did not restart its election timer, so it never tried again."
     );
     let question = "A timer expires only once. What makes a candidate try again if nobody wins?";
     Some(Finding { turn: index, mistake, question, clue: Clue::NoEffect })

@@ -1,5 +1,6 @@
 //! The rule of stable storage: a server keeps the state that others have heard of.
 
+use javascript_model::Value;
 use view_model::format_duration;
 
 use super::turns::{Input, Turns};
@@ -23,7 +24,10 @@ fn forgets(turns: &Turns, index: usize) -> Option<Finding> {
             life.iter().rposition(|at| turns.all[*at].after.get(key) == restart.after.get(key))?;
         (kept < heard).then(|| (life[kept + 1], key))
     };
-    let (turn, key) = DURABLE.into_iter().filter_map(lost).min_by_key(|(turn, _)| *turn)?;
+    // A new term clears the vote, and then the term is what has been lost.
+    let is_cleared = |turn: usize, key| turns.all[turn].after.get(key).is_none_or(Value::is_null);
+    let all = DURABLE.into_iter().filter_map(lost);
+    let (turn, key) = all.min_by_key(|&(turn, key)| (turn, is_cleared(turn, key)))?;
     if let Some(finding) = ignores_disk(turns, turn, index, key) {
         return Some(finding);
     }

@@ -9,7 +9,7 @@ use system_api::Cluster;
 use verify::Advance;
 
 use super::Clue;
-use crate::player::Player;
+use crate::player::{ELECTION_TIMER, Player};
 
 /// One step of one server.
 pub(super) struct Turn {
@@ -27,6 +27,7 @@ pub(super) struct Turn {
     pub(super) receivers: NodeSet,
     /// Whether it has written to its disk, or set or cleared a timer.
     pub(super) uses_disk_or_timer: bool,
+    /// Whether it has set the timer `election`.
     pub(super) sets_timer: bool,
     pub(super) vote: Option<Vote>,
     /// Whether one of those messages has arrived.
@@ -197,7 +198,7 @@ impl Turns {
             sent,
             receivers,
             uses_disk_or_timer,
-            sets_timer: player.events.iter().any(|event| matches!(event, Event::TimerSet { .. })),
+            sets_timer: player.events.iter().any(|event| matches!(event, Event::TimerSet { timer, .. } if timer.name() == ELECTION_TIMER)),
             vote: self.votes.observe(world, &player.events),
             is_heard: false,
         });

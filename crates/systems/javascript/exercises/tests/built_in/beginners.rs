@@ -114,7 +114,7 @@ fn gaps_in_a_campaign_are_marked_there() {
         Bug {
             edits: &[("resetElectionTimer(node);\n  for (const peer", "for (const peer")],
             schedule: "A voter restarts",
-            mistake: "s3 became a candidate in term 1, but set no timer, so it never tried again.",
+            mistake: "s3 became a candidate in term 1, but did not restart its election timer, so it never tried again.",
             marked,
         },
         Bug {
@@ -173,7 +173,7 @@ fn missing_argument_is_blamed_on_the_call() {
     let line = code.lines().position(|line| line.trim() == "persist();").unwrap() + 1;
     let explanation = &report.first_failure().expect("it throws").1.explanation;
     assert!(explanation.contains("persist is called without its argument node"), "{explanation}");
-    assert!(explanation.contains(&format!("line {line}")), "{explanation}");
+    assert!(explanation.contains(&format!("node.js:{line}:")), "{explanation}");
 }
 
 #[test]
