@@ -222,8 +222,7 @@ fn chooses_main_file() {
         .assert_prints("\nc,0,2,no verdict,0,0,,,\"There are several programs: mine.js, old.js.");
     let graded = submissions(&folder, "--main Mine.js --main node.js --step 1");
     assert_eq!(column(&graded, "/verdict"), ["passed"; 3]);
-    let in_place = ["guess: lab-echo.js was graded in place of Mine.js"];
-    assert_eq!([&graded[0]["review"], &graded[2]["review"]], [&json!(in_place), &json!([])]);
+    assert_eq!([&graded[0]["review"], &graded[2]["review"]], [&json!([]); 2]);
 }
 
 /// Each row of the table as its submission, points, verdict, review and the files passed over.
@@ -321,7 +320,7 @@ fn never_grades_problem_or_starter() {
     );
     expect![[r"
         a | 1 | passed |  | echo.problem.js
-        b | 1 | passed | guess: echo-final.js was graded, as echo.js is the unchanged starter | echo.js
+        b | 1 | passed |  | echo.js
         c | 0 | no verdict | no verdict: There is no answer: the file node.js is the unchanged starter | node.js, test.js
         d | 0 | no verdict | no verdict: There is no answer: the file d.js is the problem | d.js
         e | 0 | no verdict | no verdict: There is no answer: the file e.js is empty | e.js
@@ -346,9 +345,9 @@ fn guess_has_no_verdict() {
     );
     expect![[r#"
         copy | 0 | no verdict | no verdict: There are several programs: node.js, node (1).js. Choose one with --main | node (1).js, node.js
-        other | 1 | passed | guess: node.js was graded, and not old.js | old.js
+        other | 0 | no verdict | no verdict: There are several programs: node.js, old.js. Choose one with --main | node.js, old.js
         quotes | 0 | failed | does not start: s1 stopped at quotes.js:1: SyntaxError: a string needs straight quotes (" or '), not curly ones.
-        tests | 1 | passed | guess: test.js was graded, although it is named like a test
+        tests | 0 | no verdict | no verdict: All its code is named like a test: test.js. Choose a file with --main | test.js
         wrong | 0 | failed
     "#]].assert_eq(&reviews(&folder, ""));
     let named = reviews(&folder, "--main node.js");
@@ -469,12 +468,12 @@ fn script_never_replaces_the_program() {
         ],
     );
     expect![[r"
-        broken | 1 | passed | guess: sample.js was graded, and not node.js | node.js
+        broken | 0 | no verdict | no verdict: There are several programs: sample.js, node.js. Choose one with --main | node.js, sample.js
         calls | 1 | passed |  | try.js
         checks | 1 | passed |  | scripts/check.js
         exports | 1 | passed
         loads | 1 | passed |  | run.js
-        named | 1 | passed | guess: lab.js was graded, and not old.js | old.js
+        named | 0 | no verdict | no verdict: There are several programs: lab.js, old.js. Choose one with --main | lab.js, old.js
     "]]
     .assert_eq(&reviews(&folder, ""));
 }

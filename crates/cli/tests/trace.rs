@@ -55,8 +55,10 @@ fn faulty_run(servers: u32) -> String {
     ];
     let recoveries =
         (4..=servers).flat_map(|index| [format!("resume s{index}"), format!("restart s{index}")]);
-    let round: Vec<String> =
-        round.iter().map(|command| (*command).to_owned()).chain(recoveries).collect();
+    let has_nodes =
+        |command: &&&str| 1 < servers || !(command.contains("s2") || command.contains("s3"));
+    let round = round.iter().filter(has_nodes).map(|command| (*command).to_owned());
+    let round: Vec<String> = round.chain(recoveries).collect();
     for (position, command) in (1..).zip(round.iter().cycle().take(200)) {
         let at_ms = 100 * position;
         write!(toml, "[[action]]\nat = \"{at_ms}ms\"\ndo = \"{command}\"\n").unwrap();

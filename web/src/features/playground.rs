@@ -18,7 +18,7 @@ pub(crate) use self::state::Playgrounds;
 use crate::base::ByAddress;
 use crate::session::Session;
 use crate::session::intervention::Intervention;
-use crate::ui::effect::Effects;
+use crate::ui::effect::{Effect, Effects};
 
 /// The real time between two actions of chaos. Within these limits it waits for their consequences.
 const GAP_MS_MIN: f64 = 3_000.0;
@@ -101,7 +101,10 @@ impl Autopilot {
                 return false;
             }
         };
-        faults.member_command(change).is_some_and(|command| self.act(&command, session, fx))
+        let Some(command) = faults.member_command(change) else { return false };
+        // The notice that the change waits is no longer true.
+        fx.push(Effect::Notify(None));
+        self.act(&command, session, fx)
     }
 
     fn continue_chaos(&mut self, session: &mut Session, fx: &mut Effects) -> bool {

@@ -300,7 +300,7 @@ mod tests {
         let tells_conflict = (0..100).any(|_| {
             page.session.seek(Seek::To(page.session.at_us() + 5_000), fx);
             let simulation = &page.pane().run.simulation;
-            simulation.captions().narration().headline.contains("drop their uncommitted")
+            simulation.captions().narration().headline.contains("drop their conflicting")
         });
         assert!(tells_conflict);
         page.view.explanation.toggle(&mut page.session, fx);

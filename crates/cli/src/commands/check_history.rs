@@ -76,11 +76,15 @@ pub(crate) fn check_history(options: &CheckHistory, out: &mut dyn Write) -> Resu
         }
         Verdict::Unknown => ("unknown", None, 2),
     };
+    let reason = if let Verdict::NotLinearizable(id) = result { reason(&parsed, id) } else { None };
     if options.json {
-        output::json(&json!({ "verdict": verdict, "operation": operation }), out)?;
+        output::json(
+            &json!({ "verdict": verdict, "operation": operation, "reason": reason }),
+            out,
+        )?;
     } else {
         writeln!(out, "{verdict}")?;
-        operation.iter().try_for_each(|operation| writeln!(out, "{operation}"))?;
+        operation.iter().chain(&reason).try_for_each(|line| writeln!(out, "{line}"))?;
     }
     if let Verdict::NotLinearizable(id) = result
         && let Some(value) =
@@ -90,6 +94,12 @@ pub(crate) fn check_history(options: &CheckHistory, out: &mut dyn Write) -> Resu
         writeln!(io::stderr(), "{hint}")?;
     }
     Ok(status)
+}
+
+/// Why an operation is impossible. The verdict is known, so this gets few states.
+fn reason(parsed: &ParsedHistory, id: CallId) -> Option<String> {
+    let possible = linearizability::possible_values(&parsed.history, id, StateLimit(20_000))?;
+    (!possible.is_empty()).then(|| output::printable(&parsed.explain(id, &possible)))
 }
 
 fn read(options: &CheckHistory, text: &str) -> Result<ParsedHistory, HistoryError> {

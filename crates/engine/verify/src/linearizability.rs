@@ -9,7 +9,7 @@
 //! Not covered: operations on several keys at once, and weaker models such as sequential
 //! consistency.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 mod generate;
 mod history;
@@ -78,6 +78,44 @@ pub fn linearization(history: &History, limit: StateLimit) -> Option<Vec<Vec<Cal
         (search::search(calls, limit, Some(&mut order)) == Verdict::Linearizable).then_some(order)
     };
     by_key(history).into_values().map(order_of).collect()
+}
+
+/// The values that a key could have had for an operation that reads it, given all that had completed
+/// before. `None` if they cannot be listed: there are appends, many writes, or too many states.
+pub fn possible_values(history: &History, id: CallId, limit: StateLimit) -> Option<Vec<Value>> {
+    const CANDIDATES_MAX: usize = 32;
+    let asked = history.call(id);
+    let (end, _) = asked.completion.as_ref()?;
+    let mut calls: Vec<(CallId, Call)> = (0..).map(CallId).zip(history.calls().to_vec()).collect();
+    calls.retain(|(_, call)| call.key == asked.key && call.invoked < *end);
+    let mut candidates = BTreeSet::from([Value::Null]);
+    for (_, call) in &mut calls {
+        // What completes later is still open, but a failure never takes effect.
+        call.completion.take_if(|(at, result)| end < at && *result != Completion::Fail);
+        match &call.operation {
+            Operation::Write(value) | Operation::CompareAndSet { to: value, .. } => {
+                candidates.insert(value.clone());
+            }
+            Operation::Read => {}
+            Operation::Append(_) | Operation::Acquire | Operation::Release => return None,
+        }
+    }
+    if CANDIDATES_MAX < candidates.len() {
+        return None;
+    }
+    let mut possible = Vec::new();
+    for value in candidates {
+        let completion = Some((*end, Completion::Ok(Some(value.clone()))));
+        let read = Call { operation: Operation::Read, completion, ..asked.clone() };
+        let with_read =
+            calls.iter().map(|(own, call)| (*own, if *own == id { &read } else { call }));
+        match search::search(with_read, limit, None) {
+            Verdict::Linearizable => possible.push(value),
+            Verdict::NotLinearizable(_) => {}
+            Verdict::Unknown => return None,
+        }
+    }
+    Some(possible)
 }
 
 fn by_key(history: &History) -> BTreeMap<&Key, Vec<CallId>> {

@@ -74,7 +74,8 @@ pub(crate) fn omissions(sim: &Simulation, run: &SavedRun, frame: &Frame) -> Vec<
 
 /// A message if the run expects a violation that it does not have.
 pub fn missed_violation(run: &SavedRun, frame: &Frame) -> Option<String> {
-    let Some(Expect::Violates(name)) = &run.expect else { return None };
+    // Whoever has suspended the script has asked for another run than its author.
+    let (Some(Expect::Violates(name)), None) = (&run.expect, &run.suspension) else { return None };
     let mut violated = frame.invariants.iter().filter(|it| it.state == InvariantState::Violated);
     if violated.any(|invariant| invariant.name.eq_ignore_ascii_case(name)) {
         return None;

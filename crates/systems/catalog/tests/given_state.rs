@@ -107,7 +107,7 @@ fn refusals_name_the_rule_and_the_place() {
         ("raft", "logs = ['1', '0']", "s2 has “0” at index 1"),
         ("raft", "logs = '1112'", "put spaces"),
         ("raft", "logs = '1 3', term = 2", "enter at least 3"),
-        ("raft", "logs = '1, 1', servers = 5", "“logs” lists 2"),
+        ("raft", "logs = ['1', '1'], servers = 5", "“logs” lists 2"),
         ("paxos", "accepted = '1.1 x, 1.1 y, -'", "s2 has y in ballot 1.1, but s1 accepted x"),
         ("paxos", "accepted = '2.1 y, 1.1 x, 1.1 x'", "s1 has y in ballot 2.1, but s2 and s3 accepted x"),
         ("paxos", "accepted = '1.1 x, 2.1 y, -', phase1-quorum = 3, phase2-quorum = 1", "once a quorum has chosen"),

@@ -9,6 +9,9 @@ use super::causes::History;
 use super::story::Story;
 use super::{Explanation, Reason, is_decision, is_fault, why};
 
+/// How many diagrams are searched for the last decision of a node: about 100,000 steps.
+const EARLIER_DIAGRAMS_MAX: usize = 100;
+
 /// What the reader asks about.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Question {
@@ -86,12 +89,7 @@ impl Inquiry {
                     .position(|it| [Subject::Violation(step), Subject::Event(step)].contains(it))
             }),
             Question::Node(node) => {
-                let own = || {
-                    let steps = History(&recent).before(simulation.position().step + 1);
-                    steps.filter(|record| record.node == Some(node.0) && !record.notes.is_empty())
-                };
-                let last = own().find(|record| is_decision(record)).or_else(|| own().next());
-                last.map(|record| put_first(&mut subjects, record.step))
+                last_step_of(*node, &recent, simulation).map(|step| put_first(&mut subjects, step))
             }
             Question::Step(step) => Some(put_first(&mut subjects, *step)),
             Question::Interval(topic, interval) => {
@@ -197,6 +195,27 @@ impl Inquiry {
         }
         explanation.with_rules(simulation)
     }
+}
+
+/// The last decision of a node, or else the last step in which it has noted anything. A node may
+/// have been quiet for longer than `recent` reaches back.
+fn last_step_of(node: NodeId, recent: &Diagram, simulation: &mut Simulation) -> Option<u64> {
+    let find = |diagram: &Diagram, last: u64| {
+        let steps = || History(diagram).before(last + 1);
+        let own = || steps().filter(|it| it.node == Some(node.0) && !it.notes.is_empty());
+        own().find(|record| is_decision(record)).or_else(|| own().next()).map(|record| record.step)
+    };
+    let mut last = simulation.position().step;
+    if let Some(step) = find(recent, last) {
+        return Some(step);
+    }
+    for _ in 0..EARLIER_DIAGRAMS_MAX {
+        if let Some(step) = find(&recent.up_to(simulation, last), last) {
+            return Some(step);
+        }
+        last = last.checked_sub(Diagram::EXPLAINED_STEPS).filter(|last| 0 < *last)?;
+    }
+    None
 }
 
 /// Puts each tested cause among the steps. Without it, the steps on either side may make no sense.

@@ -108,7 +108,9 @@ impl Explanation {
     pub fn with_rules(mut self, simulation: &Simulation) -> Self {
         let mut told = BTreeSet::new();
         for reason in self.reasons.iter_mut().chain(&mut self.event) {
-            if let Some(timer) = reason.timer {
+            if let Some(timer) = reason.timer
+                && !simulation.inspector().is_forced_timeout(reason.step)
+            {
                 reason.settings = simulation.inspector().timer_settings(timer);
                 reason.settings.retain(|it| told.insert(it.clone()));
             }

@@ -11,13 +11,13 @@ use protocol::NodeId;
 use scene::Order;
 use sequence_diagram::Diagram;
 use view_model::{
-    Injection, LaneValue, Lanes, MarkKind, NoteText, Outcome, RequestEvent, StepRecord, Topic,
-    Weight, format_duration,
+    Injection, LaneValue, Lanes, MarkKind, NoteText, Outcome, RequestEvent, StepInput, StepRecord,
+    Topic, Weight, format_duration,
 };
 
 use super::causes::{History, commits};
 use super::reason::StepPart;
-use super::{Explanation, HOPS_MAX, Reason, is_decision, of_event, select, why};
+use super::{Explanation, HOPS_MAX, Reason, is_decision, is_fault, of_event, select, why};
 
 /// The most timeouts in a story, and the most other decisions of the servers.
 const TIMEOUTS_MAX: usize = 3;
@@ -79,6 +79,7 @@ impl Story<'_> {
             }
         }
         self.add_turning_points(period, &steps, &mut reasons);
+        reasons.extend(self.early_campaign(period, &steps));
         for change in other_changes(period, &steps) {
             // The step may already be listed with the decision of its node.
             if reasons.iter().all(|it| it.step != change.interval().step) {
@@ -274,6 +275,24 @@ impl Story<'_> {
         self.decisions.iter().copied().filter(|decision| decision.timer.is_some())
     }
 
+    /// The campaign that has ended an outage, if that began before it, and the command behind it. A
+    /// transfer of the leadership is such a command.
+    fn early_campaign(&self, period: &Period, steps: &RangeInclusive<u64>) -> Vec<Reason> {
+        let history = History(self.diagram);
+        let win = history.get(period.last_step()).filter(|record| history.changes_role(record));
+        let campaign = win.and_then(|win| history.role_change(win, 0));
+        let Some(campaign) = campaign.filter(|it| it.step < *steps.start() && !is_fault(it)) else {
+            return Vec::new();
+        };
+        let is_command = |record: &&StepRecord| matches!(record.input, StepInput::Command(_));
+        let command = history.chain(campaign, HOPS_MAX).into_iter().find(is_command);
+        let Some(command) = command.filter(|_| *period.topic() == Topic::Leader) else {
+            return Vec::new();
+        };
+        let parts = [command, campaign].into_iter().filter_map(StepPart::main);
+        parts.map(|part| part.reason(self.diagram)).collect()
+    }
+
     /// Why the elections in these steps left the servers without a leader.
     fn failed_elections(&self, period: &Period, steps: &RangeInclusive<u64>) -> Vec<Reason> {
         let inspector = self.simulation.inspector();
@@ -303,15 +322,16 @@ impl Story<'_> {
         reasons.collect()
     }
 
-    /// Adds what the servers decided while their clients were in trouble. The clients' own steps
-    /// show only the effect.
+    /// Adds what the servers decided while their clients were in trouble, or before an expiry. The
+    /// clients' own steps show only the effect.
     fn add_turning_points(
         &self,
         period: &Period,
         steps: &RangeInclusive<u64>,
         reasons: &mut Vec<Reason>,
     ) {
-        if !period.is_trouble() || *period.topic() == Topic::Leader {
+        let is_expiry = !period.newly_expired().is_empty();
+        if !(period.is_trouble() || is_expiry) || *period.topic() == Topic::Leader {
             return;
         }
         let within = self.decisions.iter().filter(|decision| {
@@ -320,7 +340,10 @@ impl Story<'_> {
                 && is_speakable(&decision.note)
         });
         for decision in within.take(TURNING_POINTS_MAX) {
-            if reasons.iter().all(|reason| reason.step != decision.step) {
+            let is_told = |reason: &Reason| {
+                reason.step == decision.step && (!is_expiry || reason.note == Some(decision.index))
+            };
+            if !reasons.iter().any(is_told) {
                 reasons.push(Reason::decision(period.lanes(), decision));
             }
         }
@@ -344,10 +367,13 @@ impl Story<'_> {
         if let Some(change) = expiry_in(period, steps) {
             let mut reason = Reason::change(&change);
             // The lane names the client, where the server knows only the id of a session.
-            let found = timeouts.iter().rposition(|it| !it.is_client && it.step <= reason.step);
-            if let Some(timeout) = found.map(|index| timeouts.remove(index)) {
-                reason.note = (timeout.step == reason.step).then_some(timeout.index);
-                (reason.timer, reason.rule) = (timeout.timer, timeout.note.rule.clone());
+            let is_before = |it: &&&Decision| {
+                !it.is_client && (*steps.start()..=reason.step).contains(&it.step)
+            };
+            if let Some(decision) = self.decisions.iter().rfind(is_before) {
+                timeouts.retain(|timeout| timeout.step != decision.step);
+                reason.note = (decision.step == reason.step).then_some(decision.index);
+                (reason.timer, reason.rule) = (decision.timer, decision.note.rule.clone());
             }
             expiry = Some(reason);
         }

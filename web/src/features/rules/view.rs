@@ -100,7 +100,9 @@ fn line(line: &CodeLine, props: &RulesProps) -> Html {
                 }
             </div>
             if props.offers_examples && bug.is_none() { { examples(line, &props.content) } }
-            if let Some(values) = values { <p class="rule-values">{ with_names_in_place(&values) }</p> }
+            if let Some(values) = values {
+                <p class="rule-values">{ with_names_in_place(&values) }</p>
+            }
         </li>
     }
 }

@@ -132,7 +132,10 @@ impl DeckDraft {
                             <p class="hint">{ "Too long for a link." }</p>
                             { send_file_button(ExportAction::CopyDeckLink, intent) }
                         }
-                        <SlideFiles deck={ByAddress::new(self.notes_in_link.copy_of(&deck))} {link} />
+                        <SlideFiles
+                            deck={ByAddress::new(self.notes_in_link.copy_of(&deck))}
+                            {link}
+                        />
                     }
                 </div>
             </div>

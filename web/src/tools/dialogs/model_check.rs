@@ -162,6 +162,7 @@ impl ModelCheckState {
     pub(super) fn view(&self, pane: &Pane, intent: &Callback<Intent>) -> Html {
         let (system, frame) = (pane.run.system, &pane.data.frame);
         let form = self.form_for(pane);
+        let report = self.report(intent).filter(|_| self.shows_result(&form));
         let read_form = move || {
             let [servers, crashes, drops, states] = BOUNDS.map(|(id, ..)| value_of(id));
             let (system, bug, invariant) =
@@ -209,7 +210,7 @@ impl ModelCheckState {
                         />
                     })) }
                     <div class="button-row">
-                        if let Some(report) = self.report(intent).filter(|_| self.shows_result(&form)) {
+                        if let Some(report) = report {
                             <div class="model-check-progress" aria-live="polite">{ report }</div>
                         }
                         <button type="submit" class="button primary">

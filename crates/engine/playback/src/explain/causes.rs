@@ -214,7 +214,13 @@ impl CauseTest {
         let PendingReplay { replay, lanes, purpose } =
             self.experiment.take().expect("one is in progress");
         match purpose {
-            Purpose::Recording(recorder) => recorder.finish(replay.run(), &mut self.record),
+            Purpose::Recording(recorder) => {
+                recorder.finish(replay.run(), &mut self.record);
+                // Servers that have elected a leader by themselves were not too few.
+                if self.effect.period().is_some_and(Period::has_ended_by_itself) {
+                    self.record.candidates.retain(|candidate| !candidate.is_size());
+                }
+            }
             Purpose::Trial(trial) => {
                 let moment = |candidate: &usize| self.record.candidates[*candidate].moment;
                 let removed: Vec<_> = trial.removed.iter().map(moment).collect();

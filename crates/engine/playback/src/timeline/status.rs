@@ -50,8 +50,9 @@ pub(crate) fn status(timeline: &Timeline, spares: NodeSet, request: Option<&Requ
     let has_service = service.is_some();
     let has_conflict = matches!(service, Some((StatusClaim::Lane(_, LaneValue::Conflict(_)), _)));
     let diagnosis = config.system.diagnosis(world);
-    let servers = present.servers(diagnosis.as_deref());
-    let obstacle = diagnosis.map(Sentence::from).or_else(|| config.system.impairment(world));
+    let obstacle =
+        diagnosis.clone().map(Sentence::from).or_else(|| config.system.impairment(world));
+    let servers = present.servers(diagnosis.as_deref(), obstacle.as_ref());
     let trouble = obstacle
         .map(|clause| (StatusClaim::Diagnosis, clause))
         .or_else(|| present.lingering())
@@ -96,7 +97,7 @@ pub(crate) fn brief(timeline: &Timeline, spares: NodeSet) -> Sentence {
     let present = Present::new(timeline, timeline.recent_lanes(), spares);
     let has_election = present.world.config().election().is_some();
     let service = if has_election { None } else { present.service() };
-    let part = service.or_else(|| present.servers(None));
+    let part = service.or_else(|| present.servers(None, None));
     part.map_or_else(|| ALL_UP.into(), |(_, clause)| clause).finished()
 }
 
@@ -145,7 +146,9 @@ impl<'a> Present<'a> {
                 // Without a log, a free lock is all that there is to tell.
                 let is_all = resource.kind == ResourceKind::Lock
                     && self.world.config().system.log().is_none();
-                return is_all || lane.last().value != LaneValue::Idle;
+                let has_lost_candidates =
+                    resource.kind == ResourceKind::Election && 1 < lane.intervals.len();
+                return is_all || has_lost_candidates || lane.last().value != LaneValue::Idle;
             }
             matches!(lane.topic, Topic::List(_) | Topic::Chosen)
                 && lane.last().value != LaneValue::Idle
@@ -153,7 +156,7 @@ impl<'a> Present<'a> {
         let health = |lane: &&Lane| lane.topic.health(&lane.last().value);
         let lane = self.lanes.lanes.iter().rev().filter(is_told).max_by_key(health)?;
         let clause = if matches!(lane.topic, Topic::List(_)) && health(&lane) == Health::Normal {
-            "every caller lists only instances that can serve it".into()
+            "the list of every caller is right".into()
         } else {
             self.lanes.present(lane)
         };
@@ -161,8 +164,8 @@ impl<'a> Present<'a> {
     }
 
     /// Who leads the servers, and which of them are missing. A diagnosis has told already why
-    /// nobody leads.
-    fn servers(&self, diagnosis: Option<&str>) -> Option<Part> {
+    /// nobody leads, and `told` is the sentence that comes before this one.
+    fn servers(&self, diagnosis: Option<&str>, told: Option<&Sentence>) -> Option<Part> {
         let world = self.world;
         let those = |test: &dyn Fn(NodeId) -> bool| {
             self.servers.iter().filter(|node| test(*node)).collect::<NodeSet>()
@@ -199,6 +202,7 @@ impl<'a> Present<'a> {
             _ => clauses.push(format!("{} links are cut", links.len()).into()),
         }
 
+        clauses.retain(|clause| told.is_none_or(|told| !told.contains(clause.as_str())));
         let mut clause = clauses.pop()?;
         if !clauses.is_empty() {
             clause = sentence!(world, "{}, and {}", Sentence::join(clauses, ", "), clause);

@@ -39,6 +39,20 @@ impl<'a> Inspector<'a> {
         })
     }
 
+    /// Whether a past step made a timer expire before it was due.
+    pub fn is_forced_timeout(&self, step: u64) -> bool {
+        let is_forced = || {
+            let previous = step.checked_sub(1)?;
+            let mut replay = self.timeline.replay_before(previous).skip_to(previous)?;
+            let before = replay.world().clone();
+            let step = replay.step()?;
+            let Choice::Expire(node, timer) = step.choice else { return None };
+            let armed = before.host(node)?.timers.iter().find(|armed| armed.timer == timer)?;
+            Some(step.at < armed.due)
+        };
+        is_forced().unwrap_or(false)
+    }
+
     /// The settings behind a timer, each with its value: `Election timeout: 150ms`.
     pub fn timer_settings(&self, timer: &str) -> Vec<String> {
         let settings = &self.world.config().settings;

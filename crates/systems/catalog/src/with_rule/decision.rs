@@ -41,6 +41,13 @@ struct Note {
     is_unique: bool,
 }
 
+impl Note {
+    /// Whether the same node says the same, at whatever time.
+    fn is_like(&self, other: &Self) -> bool {
+        self.node == other.node && self.text == other.text
+    }
+}
+
 enum Difference<'a> {
     /// A note of the correct run.
     Does(&'a Note),
@@ -54,6 +61,8 @@ struct Notes {
     broken: Vec<Note>,
     /// The median latency. Notes that are no further apart happen at about the same time.
     hop_us: u64,
+    /// The name of the bug.
+    bug: &'static str,
 }
 
 /// Both runs have been played to their end. None if they have the same notes.
@@ -72,6 +81,9 @@ pub(super) fn find(
     let sentence = format!("{} {}", note.node, note.text);
     let (caption, applied) = match difference {
         Difference::Does(_) => (sentence, note.rule.clone()),
+        Difference::Omits(_) if notes.correct.iter().any(|other| other.is_like(note)) => {
+            (format!("With the rule, this does not happen now: “{sentence}”"), None)
+        }
         Difference::Omits(_) => (format!("The rule prevents this: “{sentence}”"), None),
     };
     let rule = changed_rule(note, applied, correct.rules(), bug);
@@ -84,7 +96,7 @@ impl Notes {
         let (mut correct, mut broken) = (notes_of(correct, bug), notes_of(broken, bug));
         mark_unique(&mut correct, &broken, hop_us);
         mark_unique(&mut broken, &correct, hop_us);
-        Self { correct, broken, hop_us }
+        Self { correct, broken, hop_us, bug: bug.name }
     }
 
     /// The most telling difference up to this time: one on the changed line, or else one in its
@@ -127,9 +139,21 @@ impl Notes {
         };
         let on_line = own.clone().rfind(|note| note.closeness == Closeness::SameLine);
         match on_line.or_else(|| own.rfind(is_other_decision)) {
+            // It has turned back before the changed line, which an earlier step of its node has run.
+            Some(right) if let Some(cause) = self.earlier_on_line(right) => Difference::Does(cause),
             Some(right) => Difference::Does(right),
             None => Difference::Omits(wrong),
         }
+    }
+
+    /// The last note of a node on the changed line, if this one of its notes ends above that line.
+    fn earlier_on_line(&self, note: &Note) -> Option<&Note> {
+        let lines = &note.rule.as_ref()?.lines;
+        let last_taken = lines.iter().rposition(|line| line.is_taken)?;
+        let is_above = lines[..=last_taken].iter().all(|line| !line.changed_by.contains(&self.bug));
+        let earlier = self.correct.iter().take_while(|other| other.at_us < note.at_us);
+        let own = earlier.filter(|other| other.node == note.node);
+        own.filter(|other| other.closeness == Closeness::SameLine).last().filter(|_| is_above)
     }
 }
 
@@ -142,11 +166,8 @@ fn mark_unique(notes: &mut [Note], others: &[Note], hop_us: u64) {
     // The other run may have more notes than were read.
     let known_us = others.get(NOTES_MAX - 1).map_or(u64::MAX, |last| last.at_us);
     for note in notes {
-        let is_same = |other: &Note| {
-            other.at_us.abs_diff(note.at_us) <= hop_us
-                && other.node == note.node
-                && other.text == note.text
-        };
+        let is_same =
+            |other: &Note| other.at_us.abs_diff(note.at_us) <= hop_us && other.is_like(note);
         note.is_unique = note.at_us + hop_us < known_us && !others.iter().any(is_same);
     }
 }

@@ -9,10 +9,13 @@ use view_model::Copies;
 use crate::invariants::History;
 use crate::system::core_config;
 
-/// What the acceptors have on disk. Beside a chosen value, one that has lost is the news.
+/// What the acceptors have, as the picture shows it. Beside a chosen value, one that has lost is the news.
 pub(crate) fn copies(world: &World<Cluster>, observed: &Observed) -> (Copies, Sentence) {
     let acceptors = core_config(world.config()).acceptors;
-    let accepted = |node: NodeId| world.host(node)?.disk.get::<Disk>().acceptor.accepted();
+    let accepted = |node: NodeId| match world.process(node) {
+        Some(process) => process.get::<Node>().server()?.acceptor()?.accepted(),
+        None => world.host(node)?.disk.get::<Disk>().acceptor.accepted(),
+    };
     let chosen: Vec<_> =
         observed.custom.get().into_iter().flat_map(History::chosen_values).collect();
     let notable = acceptors

@@ -1,6 +1,6 @@
 //! The views and inspector texts of servers, clients and messages.
 
-use kv_server::{Node, Note, Request, ServerNote};
+use kv_server::{Client, Node, Note, Phase, Request, ServerNote};
 use protocol::NodeId;
 use raft_view::HasRaft;
 use scene::{Panel, Window};
@@ -42,7 +42,12 @@ impl Presentation for RaftKv {
         note: &system_api::Note,
     ) -> Data {
         if let Note::Server(ServerNote::Filtered { request, index, .. }) = note.get() {
-            return system_api::data! { survivor: surviving_entry(world, node, request, index.0) };
+            return system_api::data! { survivor: earlier_entry(world, node, request, index.0, 1) };
+        }
+        if let Note::Server(ServerNote::Accepted { request, index }) = note.get() {
+            let is_new_again = is_retried_write(world, request)
+                && earlier_entry(world, node, request, index.0, 0).is_none();
+            return system_api::data! { is_new_again: is_new_again };
         }
         let Some(note) = Self::raft_note(note.get()) else { return Data::new() };
         raft_view::key_note_values::<Self>(world, node, note)
@@ -166,19 +171,29 @@ fn timers(world: &World<Cluster>, node: NodeId) -> MenuGroup {
     MenuGroup { title: "Timers".to_owned(), actions: vec![action] }
 }
 
-/// The index of the entry of an earlier term that a retry at this index repeats.
-fn surviving_entry(
+/// Whether the client of a write does not know what has become of an earlier try.
+fn is_retried_write(world: &World<Cluster>, request: &Request) -> bool {
+    let phase = process(world, request.client).and_then(Node::client).map(Client::phase);
+    matches!(phase, Some(Phase::Pending { in_doubt: true, request: own, .. }) if own == request)
+        && !request.operation.is_read_only()
+}
+
+/// The index of the entry that a retry at this index repeats, if that is at least this many terms
+/// older.
+fn earlier_entry(
     world: &World<Cluster>,
     node: NodeId,
     request: &Request,
     index: u64,
+    terms: u64,
 ) -> Option<u64> {
     /// A retry follows soon, and a restarted server must not search its whole log for each.
     const DISTANCE_MAX: u64 = 32;
     let log = raft_view::server::<RaftKv>(world, node)?.log();
     let term = log.with(index, |entry| entry.term)?;
     (index.saturating_sub(DISTANCE_MAX).max(log.start()) + 1..index).find(|earlier| {
-        log.with(*earlier, |entry| entry.term < term && entry.op.as_deref() == Some(request))
-            == Some(true)
+        log.with(*earlier, |entry| {
+            entry.term.0 + terms <= term.0 && entry.op.as_deref() == Some(request)
+        }) == Some(true)
     })
 }

@@ -27,6 +27,10 @@ pub fn key_note_values<T: HasRaft>(world: &World<Cluster>, node: NodeId, note: &
             let entry = server::<T>(world, node).and_then(|raft| raft.log().get(at.index.0));
             data! { is_request: entry.is_some_and(|entry| entry.op.is_some()) }
         }
+        // A leader that is cut off does not hear that its successor has won.
+        Note::TransferAborted { to } => {
+            data! { has_taken_over: server::<T>(world, to).is_some_and(Raft::is_leader) }
+        }
         Note::Heartbeat { .. } => reach(world, node),
         _ => Data::new(),
     }

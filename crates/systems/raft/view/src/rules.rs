@@ -73,13 +73,16 @@ fn values(before: &World<Cluster>, at: Micros, own: &Voter, all: &[Voter], note:
     values
 }
 
-/// The server whose election timeout would have expired next, and how much later. A forced timeout
-/// comes before its deadline, so this counts from the time of the step.
+/// The server whose election timeout would have expired next, and how much later. A timeout that
+/// was forced has won no such race.
 fn next_timeout(before: &World<Cluster>, at: Micros, node: NodeId, all: &[Voter]) -> Option<Data> {
     let due = |node| {
         let host = before.host(node).filter(|host| !host.paused)?;
         Some(host.timers.iter().find(|it| it.timer.name() == "election")?.due)
     };
+    if at < due(node)? {
+        return Some(data! { is_forced: true });
+    }
     let others = all.iter().filter(|it| it.node != node);
     let (next_due, next) = others.filter_map(|it| Some((due(it.node)?, it.node))).min()?;
     let left_us = next_due.0.checked_sub(at.0).filter(|us| 0 < *us)?;

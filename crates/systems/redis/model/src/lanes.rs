@@ -86,5 +86,5 @@ pub(crate) fn impairment(world: &World<Cluster>) -> Option<Sentence> {
     }
     let storage = world.redis().storage_id();
     let state = system_api::outage(world, storage, world.redis().client_ids())?;
-    Some(sentence!(world, "{} is {state}, so the lock's holder cannot write", storage))
+    Some(sentence!(world, "{} is {state}, so no client can write to it", storage))
 }

@@ -19,7 +19,9 @@ pub(crate) fn read(world: &World<Cluster>) -> Vec<Reading> {
 fn list(world: &World<Cluster>, id: NodeId) -> Option<LaneValue> {
     let config = world.registry();
     let caller = world.caller(id)?;
-    if caller.balancer_list().is_none() {
+    // The load balancer needs no copy of an empty list.
+    let has_empty_list = caller.cached().is_some_and(|list| list.listing.passing().is_empty());
+    if caller.balancer_list().is_none() && !has_empty_list {
         return Some(LaneValue::Nobody);
     }
     let fails = |instance: &NodeId| request_fault(world, id, *instance).is_some();

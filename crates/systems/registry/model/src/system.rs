@@ -411,6 +411,13 @@ impl Presentation for Registry {
         waits::diagnosis(world)
     }
 
+    fn impairment(&self, world: &World<Cluster>) -> Option<sim::Sentence> {
+        let is_down =
+            |instance| world.node(instance).is_none() && 0 < world.host_of(instance).boots;
+        let all_are_down = world.registry().instance_ids().iter().all(is_down);
+        all_are_down.then(|| "no instance is left to serve a call".into())
+    }
+
     fn copies(
         &self,
         world: &World<Cluster>,

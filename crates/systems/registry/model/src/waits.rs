@@ -3,7 +3,7 @@
 use protocol::{NodeId, NodeSet};
 use registry::{Backend, Caller, InstancePhase, Node, Row, Server};
 use sim::World;
-use system_api::{Cluster, Exchange, Requirement, Wait, diagnose_election, outage};
+use system_api::{Cluster, Exchange, Requirement, Wait, can_deliver, diagnose_election, outage};
 
 use crate::nodes::Nodes;
 use crate::system::Registry;
@@ -55,9 +55,31 @@ fn caller_wait(world: &World<Cluster>, id: NodeId, caller: &Caller) -> Option<Wa
     let question = format!("Why has {} no instance to call?", world.display_name(id));
     caller.targets().is_empty().then(|| {
         let mut wait = Wait::on(world, question, caller.server(), DISCOVER);
-        wait.requirements[0].hint =
-            caller.cached().map(|_| "Its last list has no passing instance.".to_owned());
+        wait.requirements[0].hint = caller.cached().map(|_| {
+            let reason = missed_registration(world, caller.server()).unwrap_or_default();
+            format!("Its last list has no passing instance.{reason}")
+        });
         wait
+    })
+}
+
+/// A sentence about an instance that has registered with a peer which cannot reach this server.
+fn missed_registration(world: &World<Cluster>, server: NodeId) -> Option<String> {
+    let config = world.registry();
+    let lists = |node, instance| {
+        world.rows(node).iter().any(|row| row.endpoint.registration.instance == instance)
+    };
+    let (instance, peer) = config.instance_ids().iter().find_map(|instance| {
+        let peer = world.instance(instance)?.server();
+        let is_missed = lists(peer, instance) && !lists(server, instance);
+        (is_missed && !can_deliver(world, peer, server)).then_some((instance, peer))
+    })?;
+    let [instance, peer, server] = [instance, peer, server].map(|node| world.display_name(node));
+    (config.backend == Backend::Available).then(|| {
+        format!(
+            " The registration of {instance} never gets from {peer} to {server}, and no other \
+             server passes it on."
+        )
     })
 }
 

@@ -147,6 +147,11 @@ impl Outcome {
     fn first_sentence(&self) -> Sentence {
         let reading = self.violation_clause().unwrap_or_else(|| self.reading());
         if self.changes_nothing() {
+            // Those who return do rejoin, although no lane may show that.
+            let mut own = self.lanes.injections.iter().filter(|it| self.from_step <= it.step);
+            if own.any(|injection| injection.is_repair) {
+                return reading.finished();
+            }
             return sentence!(self.lanes, "Nothing changes: {}", reading).finished();
         }
         let mut sentence = reading;

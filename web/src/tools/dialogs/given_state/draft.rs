@@ -83,7 +83,8 @@ impl Preview {
         given::copy_rules(open, &mut run);
         run.names.clone_from(&open.names);
         catalog::drop_unused_names(&mut run);
-        let config = Config::read(system, &run)?;
+        let mut config = Config::read(system, &run)?;
+        config.roster.set_display_names(run.names.clone());
         let mut simulation = catalog::open(&run).map_err(SettingError::general)?;
         catalog::decks::seek_time(&mut simulation, 0);
         let rows = rows.iter().map(ToString::to_string).collect();

@@ -159,7 +159,9 @@ pub(crate) fn send_file_button(action: ExportAction, intent: &Callback<Intent>) 
 pub(crate) fn own_copy_hint(deck: &Deck) -> Html {
     html! {
         if has_private_notes(deck) {
-            <span class="hint" id="own-copy">{ "This is your own copy, with the speaker notes." }</span>
+            <span class="hint" id="own-copy">
+                { "This is your own copy, with the speaker notes." }
+            </span>
         }
     }
 }

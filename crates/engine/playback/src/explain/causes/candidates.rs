@@ -47,6 +47,11 @@ pub(super) enum Removal {
 }
 
 impl Candidate {
+    /// Whether it is the number of servers.
+    pub(super) fn is_size(&self) -> bool {
+        matches!(&self.removal, Removal::Settings(keys) if keys == &[run_format::syntax::SIZE_KEY])
+    }
+
     fn setting(kind: CauseKind, text: String, name: String, removal: Removal) -> Self {
         let is_lossy = matches!(removal, Removal::Loss);
         Self {

@@ -69,10 +69,13 @@ impl Decisions {
         if timer.is_none() && (is_client || !notes.clone().any(is_turning_point)) {
             return;
         }
-        let mut listed = notes.filter_map(|note| listed_note(seen.run, node, note)).enumerate();
-        let Some((index, note)) = listed.find(|(_, note)| note.weight == Weight::KeyEvent) else {
-            return;
-        };
+        let listed = notes.filter_map(|note| Some((note, listed_note(seen.run, node, note)?)));
+        let key_events =
+            listed.enumerate().filter(|(_, (_, text))| text.weight == Weight::KeyEvent);
+        // Beside the step's first decision, such as winning an election, the turning point is the news.
+        let chosen =
+            key_events.min_by_key(|(_, (note, _))| timer.is_none() && !is_turning_point(note));
+        let Some((index, (_, note))) = chosen else { return };
         if self.seen.insert((timer, note.pattern)) {
             if self.found.len() == DECISIONS_MAX {
                 self.found.pop_front();

@@ -29,6 +29,16 @@ pub struct Period {
 }
 
 impl Period {
+    /// Whether it is a time without a leader that has ended without any repair.
+    pub(super) fn has_ended_by_itself(&self) -> bool {
+        let steps = self.interval().step..=self.last_step();
+        let mut during = self.lanes().injections.iter().filter(|it| steps.contains(&it.step));
+        *self.topic() == Topic::Leader
+            && self.is_trouble()
+            && !self.is_ongoing()
+            && !during.any(|injection| injection.is_repair)
+    }
+
     pub(super) fn new(lanes: &Rc<Lanes>, steps: u64, lane: usize, index: usize) -> Self {
         let lanes = Rc::clone(lanes);
         let period = Self {

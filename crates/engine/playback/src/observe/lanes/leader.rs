@@ -39,6 +39,8 @@ pub(crate) struct LeaderReader {
     slow_disks: NodeSet,
     /// Whether the last leader needs no quorum, so that any note may change whether it serves.
     is_appointed: bool,
+    /// The leaders that need no quorum. Any of their steps may change whether they accept writes.
+    appointed: NodeSet,
     /// Set while a leader has proposed something that is not committed.
     backlog: Option<Backlog>,
     /// The nodes whose latest messages to the last leader were all lost, and since when.
@@ -97,7 +99,8 @@ impl LeaderReader {
         if world.config().election().is_none() {
             return false;
         }
-        let may_change = self.may_change(world, events, mark);
+        let may_change = self.may_change(world, events, mark)
+            || node.is_some_and(|node| self.appointed.contains(node));
         if may_change {
             self.reevaluate(world);
         }
@@ -209,8 +212,12 @@ impl LeaderReader {
         if world.setup().network.loss_permille == 0 && faults.selective_losses.is_empty() {
             self.clear_losses();
         }
+        let mut appointed = NodeSet::default();
         let leaders = world.config().roster.servers().filter_map(|node| {
             let status = world.config().system.status(world, node);
+            if status.role == Role::Leader && status.voters.is_empty() {
+                appointed.insert(node);
+            }
             let timed_out =
                 if self.is_latest_leader(node) { self.timed_out_peers } else { NodeSet::default() };
             let leads = status.role == Role::Leader
@@ -219,6 +226,7 @@ impl LeaderReader {
             leads.then_some(((epoch(&status), node), status.voters.is_empty()))
         });
         let leader = leaders.max();
+        self.appointed = appointed;
         self.has_quorum = leader.is_some();
         if let Some((leader, is_appointed)) = leader {
             let is_same =

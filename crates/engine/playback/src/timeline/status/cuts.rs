@@ -26,6 +26,12 @@ impl Cuts {
         // Servers decide which side is larger. But one alone does not outweigh all of its clients.
         let size = |side: &NodeSet| (side.intersection(servers).count().max(1), side.count());
         let larger = sides.iter().map(|(_, side)| *side).max_by_key(size).unwrap_or_default();
+        // If nobody reaches anybody, no side is larger.
+        let larger = if 1 < nodes.count() && sides.iter().all(|(_, side)| side.count() == 1) {
+            NodeSet::default()
+        } else {
+            larger
+        };
         let apart = sides.iter().filter(|(_, side)| side.intersection(larger).is_empty());
         let cut_off: NodeSet = apart.map(|(node, _)| *node).collect();
 

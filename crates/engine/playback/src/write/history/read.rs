@@ -64,6 +64,30 @@ impl ParsedHistory {
         }
     }
 
+    /// Says which values an operation could have seen, and whether the write of its own has failed.
+    pub fn explain(&self, id: CallId, possible: &[Value]) -> String {
+        let call = self.history.call(id);
+        let values: Vec<String> = possible.iter().map(Value::to_string).collect();
+        let sentence = format!("Only {} was possible.", system_api::enumeration(&values, "or"));
+        let ((Operation::CompareAndSet { from: seen, .. }, _)
+        | (_, Some((_, Completion::Ok(Some(seen)))))) = (&call.operation, &call.completion)
+        else {
+            return sentence;
+        };
+        let failure = self.history.calls().iter().rev().find_map(|other| match &other.completion {
+            Some((end, Completion::Fail))
+                if other.key == call.key && other.operation == Operation::Write(seen.clone()) =>
+            {
+                Some(self.locate(*end))
+            }
+            Some(_) | None => None,
+        });
+        match failure {
+            Some(place) => format!("{sentence} The write of {seen} failed on {place}."),
+            None => sentence,
+        }
+    }
+
     /// Names the line of an entry, and the entry too if the line has several.
     fn locate(&self, position: Position) -> String {
         let Location { line, entry } = self.locations[position.0 as usize];

@@ -1,11 +1,10 @@
 //! Turns a run scheduled by hand, or found by a model check, into a scenario with captions.
 
-use std::cmp::Reverse;
-
 use run_format::check::ACTIONS_MAX;
 use run_format::{Action, SavedRun, Trigger};
 use sim::{Event, World};
 use system_api::{Cluster, Node, note_text};
+use view_model::Weight;
 
 use crate::input::control::OpensAt;
 use crate::input::error::Refused;
@@ -47,13 +46,17 @@ pub fn captioned_scenario(timeline: &Timeline) -> Result<SavedRun, Refused> {
     Ok(SavedRun { script, interventions: Vec::new(), ..saved })
 }
 
-/// The most important note among the events of a step, with its rule. The first one wins a tie.
+/// The most important note among the events of a step, with its rule. Of several key events it is the
+/// first. Of routine ones it is the last, for which the others only prepare, as a new term does for a vote.
 fn main_note(world: &World<Cluster>, events: &[Event<Node>]) -> Option<String> {
     let sentences = events.iter().filter_map(|event| {
         let Event::Note { node, note } = event else { return None };
         Some((*node, note_text(world, *node, note)))
     });
-    let (node, sentence) = sentences.min_by_key(|(_, it)| Reverse(it.weight))?;
+    let (node, sentence) = sentences.reduce(|best, next| {
+        let is_better = best.1.weight < Weight::KeyEvent && best.1.weight <= next.1.weight;
+        if is_better { next } else { best }
+    })?;
     let text = format!("{} {}", world.name(node), sentence.text);
     Some(if sentence.rule.is_empty() { text } else { format!("{text} {}", sentence.rule) })
 }
