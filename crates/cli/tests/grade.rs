@@ -515,6 +515,16 @@ fn extra_seeds_follow_the_students_own() {
 }
 
 #[test]
+fn grades_use_unseen_seeds_by_default() {
+    let step = ECHO_STEP.replace("config = { servers = 1 }", "");
+    let exercise = format!("exercise = 1\ntitle = 'Lab'\n{step}");
+    // Seed 1, which the student has seen, has three servers.
+    let tuned = ECHO_IF_ALONE.replace("peers.length", "all.length !== 3");
+    let graded = submissions(&class("unseen", &exercise, &[("tuned.js", &tuned)]), "");
+    assert_eq!(graded[0]["steps"][0]["checks"][0]["failure"]["seed"], 1_000_001);
+}
+
+#[test]
 fn extra_seeds_double_the_search() {
     let command = "fuzz --node class/ada.js --exercise lab.toml --json --extra-seeds-from 5000";
     let output = search_class("extra-search", "", ECHO_IF_ALONE).synod(command).assert_status(1);

@@ -37,7 +37,8 @@ fn prints_verdict_with_exit_status() {
             "register",
             &["0 invoke write 1", "0 ok write 1", "1 invoke read", "1 ok read null"],
             1,
-            "not linearizable\nline 4: process 1, read returned null, invoked on line 3\n",
+            "not linearizable\nline 4: process 1, read returned null, invoked on line 3\n\
+             Only 1 was possible.\n",
         ),
         (
             "register",
@@ -49,7 +50,8 @@ fn prints_verdict_with_exit_status() {
             "register",
             &["0 invoke write 1", "0 fail write 1", "1 invoke read", "1 ok read 1"],
             1,
-            "not linearizable\nline 4: process 1, read returned 1, invoked on line 3\n",
+            "not linearizable\nline 4: process 1, read returned 1, invoked on line 3\n\
+             Only null was possible. The write of 1 failed on line 2.\n",
         ),
         (
             "kv",
@@ -107,7 +109,8 @@ fn accepts_optional_fields_and_number_forms() {
     assert_eq!((output.status, &*output.stdout, &*output.stderr), (0, "linearizable\n", ""));
     let output =
         check("register", &history.replace("read\",\"value\":\"1\"", "read\",\"value\":1"));
-    let expected = "not linearizable\nline 8: process 1, read returned 1, invoked on line 7\n";
+    let expected = "not linearizable\nline 8: process 1, read returned 1, invoked on line 7\n\
+        Only \"1\" was possible.\n";
     assert_eq!(output.stdout, expected);
 }
 

@@ -33,6 +33,7 @@ mod options;
 mod output_files;
 mod parser_fuzz;
 mod replay;
+mod reported_runs;
 mod results;
 mod script_input;
 mod serve;

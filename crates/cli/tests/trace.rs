@@ -56,7 +56,7 @@ fn faulty_run(servers: u32) -> String {
     let recoveries =
         (4..=servers).flat_map(|index| [format!("resume s{index}"), format!("restart s{index}")]);
     let has_nodes =
-        |command: &&&str| 1 < servers || !(command.contains("s2") || command.contains("s3"));
+        |command: &&&str| (servers + 1..=3).all(|absent| !command.contains(&format!("s{absent}")));
     let round = round.iter().filter(has_nodes).map(|command| (*command).to_owned());
     let round: Vec<String> = round.chain(recoveries).collect();
     for (position, command) in (1..).zip(round.iter().cycle().take(200)) {

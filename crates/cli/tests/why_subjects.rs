@@ -51,6 +51,8 @@ fn user_names_a_node_or_a_lane() {
     assert!(subject(&about("C1")).contains(": c1 "), "{}", about("C1"));
     assert!(subject(&about("leader")).contains("no working leader"), "{}", about("leader"));
     synod(&["why", "session-expiry", "--at", "60s", "--about", "c1"], "")
+        .assert_starts_with("At 2.526 s: c1 learns that its session");
+    synod(&["why", "session-expiry", "--at", "0s", "--about", "c1"], "")
         .assert_error("has decided nothing");
     let output = synod(&["why", "-", "--about", "s9"], STALE_READ).assert_status(2);
     assert!(output.stderr.contains("no node or lane “s9”. It has s1, s2"), "{}", output.stderr);

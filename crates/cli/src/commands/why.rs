@@ -96,8 +96,7 @@ pub(crate) fn why(options: &Options, out: &mut dyn Write) -> Result<u8, Failure>
         answer.add_key_note(&simulation);
     }
     if let Some(name) = options.about.as_ref().filter(|_| !answer.inquiry.is_as_asked()) {
-        let reason =
-            format!("“{name}” has decided nothing in the last steps. Choose a moment with --at");
+        let reason = format!("“{name}” has decided nothing yet. Choose a later moment with --at");
         return Err(Failure::Input(format!("--about: {reason}")));
     }
     if options.json {

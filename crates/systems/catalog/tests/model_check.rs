@@ -93,3 +93,12 @@ fn rejects_invalid_requests() {
 fn cluster_size_sets_pbft_replicas() {
     assert!(start("pbft,,,5").is_ok());
 }
+
+#[test]
+#[ignore = "slow: explores many states"]
+fn captions_of_a_counterexample_tell_the_vote() {
+    let run = counterexample("raft,vote-not-durable,Election Safety").run("raft");
+    let sim = crate::harness::Sim::open(&run);
+    let script = playback::captioned_scenario(sim.0.timeline()).unwrap().script;
+    assert!(script.iter().any(|action| action.caption.contains(" votes for s")), "{script:#?}");
+}

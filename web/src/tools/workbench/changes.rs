@@ -59,12 +59,20 @@ pub(super) struct Change {
 /// The changes from the code of the earlier step to the starter, in the order of the starter.
 pub(super) fn between(earlier: &str, starter: &str, own: &str) -> Vec<Change> {
     let [olds, news, owns] = [earlier, starter, own].map(declarations);
+    let is_changed =
+        |new: &&Declaration| find(&olds, &new.name).is_none_or(|it| it.code != new.code);
+    let mut taken: Vec<&Declaration> = news.iter().filter(is_changed).collect();
+    // A change may call a helper of the earlier solution, which the user did without.
+    while let Some(helper) = news.iter().find(|helper| {
+        let is_called = || taken.iter().any(|it| names_in(&it.code).contains(helper.name.as_str()));
+        !taken.contains(helper) && find(&owns, &helper.name).is_none() && is_called()
+    }) {
+        taken.push(helper);
+    }
+
     let mut changes = Vec::new();
-    for (index, new) in news.iter().enumerate() {
-        let old = find(&olds, &new.name);
-        if old.is_some_and(|old| old.code == new.code) {
-            continue;
-        }
+    for (index, new) in news.iter().enumerate().filter(|(_, new)| taken.contains(new)) {
+        let old = find(&olds, &new.name).filter(|old| old.code != new.code);
         let mut change = Change {
             old: old.cloned(),
             new: new.clone(),
@@ -218,10 +226,9 @@ fn declared_name(line: &str) -> Option<&str> {
 }
 
 #[cfg(test)]
-mod course_tests;
-
-#[cfg(test)]
 mod tests {
+    mod course;
+
     use super::*;
 
     const EARLIER: &str = "let a = 1;\n\nfunction f() {\n  one();\n}\n\n// Old.\nfunction g() {}\n";

@@ -10,6 +10,7 @@ mod headlines;
 mod lecture_events;
 mod raft;
 mod rules;
+mod sentences;
 mod show;
 mod status;
 mod visitor;

@@ -225,7 +225,11 @@ fn omission(status: &RunStatus, world: &World<Cluster>, shown: NodeSet) -> Optio
             && world.host(*node).is_some_and(|host| 0 < host.boots && !host.is_up())
     };
     let mut crashed = world.config().roster.servers().filter(has_crashed);
-    if let Some(node) = crashed.find(|node| !named.contains(*node)) {
+    // A diagnosis that has said so is not repeated.
+    let is_told = |node: NodeId| {
+        named.contains(node) || status.text().contains(&format!("{} is down", world.name(node)))
+    };
+    if let Some(node) = crashed.find(|node| !is_told(*node)) {
         return Some(format!("{} is down", world.name(node)));
     }
 

@@ -28,7 +28,7 @@ fn outcome_is_about_the_last_intervention() {
     let restarted_us = sim.now();
     let outcome = sim.outcome_of(&["restart s1"]);
     assert_eq!((outcome.from_us, outcome.effect), (restarted_us, Effect::None));
-    assert_eq!(reason(&outcome), Some(("stored restarted=true", true)));
+    assert_eq!(reason(&outcome), Some(("stored restarted=true was_behind=true", true)));
     let baseline = sim.0.consequences().baseline().unwrap();
     assert!(baseline.interventions.iter().map(|kept| &kept.command).eq(["crash s1"]));
 }

@@ -278,13 +278,11 @@ pub(super) fn about(run: &SavedRun, at_ms: u64, name: &str) -> String {
 }
 
 #[test]
-fn margin_of_a_forced_timeout_counts_from_its_step() {
+fn forced_timeout_is_not_put_down_to_the_election_timeout() {
     let run =
         saved("raft", "logs = ['1', '1 1 2', '1 1 3'], clients = 0", &[(1, "timeout s3 election")]);
-    assert_in_order(
-        &Answer::at(&run, 300).why.reasons[0].rule_text(0),
-        &["s1, which had 183 ms left"],
-    );
+    let rule = Answer::at(&run, 300).why.reasons[0].rule_text(0);
+    assert!(rule.starts_with("Its timer was made to expire early.\n"), "{rule}");
 }
 
 #[test]

@@ -49,7 +49,7 @@ impl States {
         if !cluster.up.contains(caller) {
             return LaneValue::Idle;
         }
-        if !self.informed.contains(caller) {
+        if !self.informed.contains(caller) && memory["Cached list"] != "none" {
             return LaneValue::Nobody;
         }
         let listed = cluster.named(text(&memory["Load balancer"]));

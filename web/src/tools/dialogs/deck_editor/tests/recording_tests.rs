@@ -173,7 +173,7 @@ fn continued_slide_starts_at_the_end_and_repeats_nothing() {
     }
     let [_, cut, healed] = &talk.slides[..] else { panic!("the talk has three slides") };
     assert!(text(&tiles(cut)[0].action).starts_with("A partition separates Frankfurt"));
-    assert!(tiles(healed).iter().any(|tile| tile.action.caption.contains("uncommitted")));
+    assert!(tiles(healed).iter().any(|tile| tile.action.caption.contains("conflicting")));
     assert_eq!(answers_in_file(talk), 1);
 }
 
@@ -555,4 +555,33 @@ fn new_run_has_the_names_and_sizes_of_the_last_one() {
     let simulation = &tab.page.pane().run.simulation;
     assert_eq!(simulation.names().get("s1"), Some("Dublin"));
     assert_eq!(simulation.faults().active_servers().len(), 5);
+}
+
+#[test]
+fn task_at_the_end_of_a_slide_has_time_to_be_solved() {
+    let mut tab = Tab::with_new_run("raft");
+    tab.enter("crash s2");
+    tab.go_to_stop(usize::MAX);
+    let (question, goal) = ("Get a new leader.".to_owned(), "term 2".to_owned());
+    tab.add(&NewStop { question, goal, ..NewStop::default() });
+    let left_us = tab.page.pane().run.saved.length_us() - tab.page.session.at_us();
+    assert!(1_000_000 < left_us, "{left_us}");
+}
+
+#[test]
+fn restart_is_told_on_one_slide_at_most() {
+    let mut tab = Tab::with_new_run("raft");
+    for command in ["crash s2", "restart s2", "c1 put x 1"] {
+        tab.enter(command);
+        tab.go_to_stop(usize::MAX);
+        tab.continue_slide();
+    }
+    tab.enter("c1 put x 2");
+    let slides = tab.draft.normalized().slides;
+    let tells_restart = |slide: &&Slide| {
+        let tiles = StopRow::of(slide).unwrap().tiles;
+        tiles.iter().any(|tile| tile.action.caption.contains("after its restart"))
+    };
+    assert_eq!(slides.len(), 4);
+    assert!(slides.iter().filter(tells_restart).count() <= 1);
 }
