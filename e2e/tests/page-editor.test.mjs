@@ -183,6 +183,31 @@ test("Ctrl+F finds text, scrolls to it, and leaves it selected", async () => {
   await page.done();
 });
 
+test("Replace changes all matches in one step of Undo", async () => {
+  const page = await edit("let term = 0;\nlet currentTerm = term;\n");
+  await press(page, "Control+f");
+  await page.keyboard.type("term");
+  await page.fill("#code-replacement", "epoch");
+  await page.getByRole("button", { name: "Replace all with the same case" }).click();
+  assert.equal(await code(page), "let epoch = 0;\nlet currentTerm = epoch;\n");
+  await page.focus(EDITOR);
+  await press(page, "Control+z");
+  assert.equal(await code(page), "let term = 0;\nlet currentTerm = term;\n");
+  await page.done();
+});
+
+test("a banner names the edited functions that the next step adds to", async () => {
+  const page = await open("raft/heartbeats");
+  await page.fill(EDITOR, (await code(page)).replace(/function onMessage.*\{/, "$&\n  void 0;"));
+  await page.click(".step-tab:has-text('Election')");
+  await page.click("#add-changes");
+  await page.getByText("This step needs new lines in your onMessage").waitFor();
+  await page.click("#take-gaps");
+  await page.waitForSelector("#take-gaps", { state: "detached" });
+  assert.match(await code(page), /function onMessage[^]*RequestVote/);
+  await page.done();
+});
+
 test("a low window gives the code its height and shows one panel, and a large one shows them together", async () => {
   const page = await open("raft/election");
   const visible = async () => {

@@ -230,6 +230,8 @@ test("the speaker window shows notes, next step and clock, and controls the main
   await page.reload();
   await isReady(page);
   await eventually.equal(() => speaker.textContent("#speaker-now"), question);
+  await speaker.reload();
+  await eventually.equal(() => speaker.textContent("#speaker-notes"), "Ask for a show of hands.");
   await page.done();
 });
 

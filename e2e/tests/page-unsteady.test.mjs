@@ -60,7 +60,20 @@ test("typing after a click on a client sends a request, and Space then pauses", 
   await page.focus(handle("c2"));
   await page.keyboard.press("Enter");
   await page.keyboard.press("x");
-  assert.deepEqual(await faults(page), ["c2 is down"], "a selection by keyboard keeps the shortcuts");
+  assert.deepEqual([await faults(page), await page.inputValue("input:focus")], [[], "x"], "also after a selection by keyboard");
+  await page.done();
+});
+
+test("typing after a click on the leader writes, and only F8 crashes it", async () => {
+  const page = await open();
+  await api(page).pause();
+  await api(page).seek(1e6);
+  await page.click(handle("s1"));
+  await page.keyboard.type("x=5");
+  assert.equal(await page.inputValue("input:focus"), "x=5");
+  assert.deepEqual(await faults(page), []);
+  await page.keyboard.press("F8");
+  assert.deepEqual(await faults(page), ["s1 is down"]);
   await page.done();
 });
 
