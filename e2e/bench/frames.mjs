@@ -53,7 +53,7 @@ try {
     if (names.length > 0 && !names.includes(name)) {
       continue;
     }
-    const head = ["format = 1", `lab = "${lab}"`, 'title = "A full stage"', "seed = 1"];
+    const head = ["format = 1", `system = "${lab}"`, 'title = "A full stage"', "seed = 1"];
     const run = link ?? [...head, "[network]", `delay = "${delay}"`, "[config]", ...config].join("\n");
     const { packets, times } = await play(run, options);
     if (packets < packetsMin) {

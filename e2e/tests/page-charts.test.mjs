@@ -14,7 +14,7 @@ before(async () => {
 after(() => synod.stop());
 
 /** The disk of a server is slow from 2 s to 4 s. */
-const SLOW_DISK = `lab = "raft"
+const SLOW_DISK = `system = "raft"
 title = "Slow disk"
 [[action]]
 at = "2s"

@@ -100,7 +100,7 @@ test("a fault can stay on one side, and an unknown command changes nothing on th
   assert.deepEqual(await crashed(), [["s2", "s3"], ["s2"]]);
   await toggleBoth(page);
   await page.click("#choose-beside");
-  await inject("s1 lie silent");
+  await inject("s1 byzantine silent");
   await eventually.match(() => page.textContent(".notices"), /^Not applied to Raft: /);
   await page.click("#do-alone");
   assert.equal((await state()).beside, undefined);

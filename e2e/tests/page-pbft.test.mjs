@@ -14,14 +14,14 @@ after(() => synod.stop());
 /** Opens four replicas and two clients, injects these faults, and sends two concurrent requests. */
 async function withRequests(...faults) {
   const page = await synod.openPage();
-  await api(page).open(`lab = "pbft"
+  await api(page).open(`system = "pbft"
 seed = 1
 [network]
 delay = "constant 10ms"
 [config]
 clients = 2
 think = "off"
-patience = "200ms"`);
+view-change-timeout = "200ms"`);
   await api(page).pause();
   await api(page).seek(10000);
   for (const words of [...faults, "c1 put x 1", "c2 put x 2"]) {
@@ -76,7 +76,7 @@ test("two colluding Byzantine replicas violate Agreement, and the page says why"
   await api(page).seek(400000);
   await eventually.match(() => text(page, ".violation"), /More than f replicas are Byzantine: s1 and s2/);
   // A run stops where an invariant is violated first. Two requests are prepared before they are committed.
-  assert.deepEqual(await violated(page), ["One certificate"]);
+  assert.deepEqual(await violated(page), ["Unique certificate"]);
   await api(page).seek(400000);
   assert.ok((await violated(page)).includes("Agreement"));
   await page.click("#invariants-button");

@@ -43,7 +43,7 @@ test("the page starts without its font if that fails to load", async () => {
 
 test("a script with a very long caption has a higher row throughout, and the same font size", async () => {
   const long = "This sentence goes on for much longer than a caption should. ".repeat(3).trim();
-  const action = (at, say) => `[[action]]\nat = "${at}"\nsay = "${say}"\nbeat = true\n`;
+  const action = (at, say) => `[[action]]\nat = "${at}"\nsay = "${say}"\npause = true\n`;
   const page = await synod.openPage({ hash: "lecture=on", size: HALL });
   await api(page).openPaused(`format = 1\nsystem = "raft"\n${action("10ms", "Short.")}${action("20ms", long)}`);
   const looks = [];

@@ -103,7 +103,7 @@ test("a tap seeks to an event, and zoom and filters change the drawing", async (
 
 test("Mermaid's parser accepts the export, whatever the user has typed", async () => {
   const hostile = "c1 SET 'k;%%{init}%%#<b>' \\\"end:-->>\\\"";
-  const typed = [`lab = "redis"\n[[action]]\nat = "10ms"\ndo = "${hostile}"\n`, 100];
+  const typed = [`system = "redis"\n[[action]]\nat = "10ms"\ndo = "${hostile}"\n`, 100];
   const texts = pick([typed], [[scenario("duel"), 150], typed]);
   const parser = await (await synod.browser.newContext()).newPage();
   await parser.addScriptTag({ path: createRequire(import.meta.url).resolve("@mermaid-js/tiny") });

@@ -59,7 +59,7 @@ test("a fault survives a reload during play", async () => {
   const page = await synod.openPage();
   // The page has to download the registry before it can restore its run.
   for (const [system, server] of Object.entries(pick({ registry: "r1" }, FIRST_SERVERS))) {
-    await api(page).openPaused(`lab = "${system}"\n`);
+    await api(page).openPaused(`system = "${system}"\n`);
     await api(page).seek(200_000);
     await api(page).play();
     assert.deepEqual(await api(page).inject(`crash ${server}`), { ok: true, error: null }, system);
@@ -234,7 +234,7 @@ test("a run that is too long for a link survives a reload", async () => {
   const noise = (seed) => createHash("shake256", { outputLength: 90 }).update(`${seed}`).digest("hex");
   const actions = Array.from({ length: 100 }, (_, index) => `[[action]]\nat = "${index + 10}s"\nsay = "${noise(index)}"\n`);
   const page = await synod.openPage();
-  assert.deepEqual(await api(page).open(`lab = "raft"\n${actions.join("")}`), { ok: true, error: null });
+  assert.deepEqual(await api(page).open(`system = "raft"\n${actions.join("")}`), { ok: true, error: null });
   await api(page).inject("crash s1");
   const expected = await run(page);
   assert.ok(8000 < expected.length);

@@ -14,7 +14,7 @@ before(async () => {
 });
 after(() => synod.stop());
 
-const LESSON = `lab = "raft"
+const LESSON = `system = "raft"
 title = "A lesson"
 until = "4s"
 questions = ["Who leads?"]
@@ -23,7 +23,7 @@ source = "Raft 5.2"
 [[action]]
 when = "leader elected"
 say = "There is a leader."
-beat = true
+pause = true
 
 [[action]]
 at = "1.2s"
@@ -33,7 +33,7 @@ ask = "Who leads after this one?"
 at = "1.2s"
 do = "crash leader"
 say = "The leader crashes."
-beat = true
+pause = true
 `;
 
 const pausePoint = (page) => api(page).state().then((state) => state.frame.beat);
@@ -90,7 +90,7 @@ test("the run plays visibly to a pause point, and a second press jumps there", a
 
 test("the Script tab shows the current pause point; if the next is never reached, a notice says so and the run plays on", async () => {
   const page = await synod.openPage();
-  const never = LESSON.replaceAll(/^beat = true\n/gm, "") + '\n[[action]]\nwhen = "term 99"\nsay = "Much later."\nbeat = true\n';
+  const never = LESSON.replaceAll(/^pause = true\n/gm, "") + '\n[[action]]\nwhen = "term 99"\nsay = "Much later."\npause = true\n';
   const open = async (text) => {
     assert.deepEqual(await api(page).openPaused(text), { ok: true, error: null });
     await api(page).seek(0);
@@ -278,7 +278,7 @@ test("the glossary opens by its key and from a term, and filters", async () => {
   await page.done();
 });
 
-const TASK = `lab = "raft"
+const TASK = `system = "raft"
 title = "A task"
 until = "9s"
 
@@ -289,7 +289,7 @@ ask = "Task: Make another server lead."
 [[action]]
 when = "leader elected"
 say = "Done: another server leads."
-beat = true
+pause = true
 `;
 
 test("a task stays in the caption until it is done, and a pause announces the events since the last one", async () => {

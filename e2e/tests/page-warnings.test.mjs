@@ -52,8 +52,8 @@ test("an unused setting gets a banner in a run, a comparison and a deck", async 
   const page = await synod.openPage();
   for (const [text, expected] of [
     [UNUSED, /Warning\. Setting “wait-replicas” has no effect.*"sentinel"/],
-    ['lab = "redis"\n[with]\nlab = "redis"\nconfig.quorum = 1\n', /Second run: Setting “quorum”/],
-    ['deck = 1\n[[slide]]\n[slide.run]\nlab = "redis"\nconfig.sentinels = 5\n', /Setting “sentinels”/],
+    ['lab = "redis"\n[with]\nsystem = "redis"\nconfig.quorum = 1\n', /Second run: Setting “quorum”/],
+    ['deck = 1\n[[slide]]\n[slide.run]\nsystem = "redis"\nconfig.sentinels = 5\n', /Setting “sentinels”/],
   ]) {
     await api(page).open(text);
     await eventually.match(() => banner(page).textContent(), expected);

@@ -131,8 +131,8 @@ fn documented_links_reproduce_violations() {
             let violation = frame.violation.unwrap();
             assert_eq!(violation.invariant, row(&document, bug.name)[2], "{}", bug.name);
             let correct =
-                synod(&["show", text], "").stdout.replace(&format!("flaw = \"{}\"", bug.name), "");
-            assert!(!correct.contains("flaw ="));
+                synod(&["show", text], "").stdout.replace(&format!("bug = \"{}\"", bug.name), "");
+            assert!(!correct.contains("bug ="));
             let output = synod(&["run", "-"], &correct);
             let is_correct = output.status == 0
                 || ["redis", "registry"].contains(&entry.name)

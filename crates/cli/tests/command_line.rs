@@ -174,7 +174,7 @@ fn rejects_invalid_runs() {
         ("#s=9.AAAA", "", "newer version"),
         ("-", "", "The file is empty"),
         ("-", "seed = 1\n", "missing field `system`"),
-        ("-", "lab = \"raft\"\nlap = 1\n", "Line 2: unknown field `lap`"),
+        ("-", "system = \"raft\"\nlap = 1\n", "Line 2: unknown field `lap`"),
         ("-", "system = \"viewstamps\"\n", "Unknown system “viewstamps” (choose from raft, "),
         ("-", "system = \"raft\"\n[config]\nservers = 99\n", "Setting “servers”"),
         (

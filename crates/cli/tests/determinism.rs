@@ -26,7 +26,7 @@ fn with_interventions() -> String {
                 [[action]]\nwhen = \"leader elected\"\ndo = \"c1 cas x 1 2\"\nsay = \"It begins.\"\n";
     let interventions = [
         ("500ms", 0, "crash s1"),
-        ("700ms", 1, "power s2"),
+        ("700ms", 1, "power off s2"),
         ("1s", 0, "restart s1"),
         ("1s", 1, "restart s2"),
         ("1.2s", 0, "c2 put y 7"),

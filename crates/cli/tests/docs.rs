@@ -6,7 +6,7 @@ use std::fs;
 
 use protocol::Micros;
 use raft_model::ClusterConfig;
-use run_format::{SavedRun, alias, file, normalize};
+use run_format::{SavedRun, file, normalize};
 use serde_json::{Value, json};
 use sim::World;
 use system_api::Cluster;
@@ -138,7 +138,7 @@ fn script_keywords_are_documented() {
     let operations = quoted(&store, "pub fn parse(", "pub fn short(");
     assert!(operations.len() >= 4 && operations.contains("cas"), "{operations:?}");
     let fields = listed(&files, "const ROOT");
-    assert!(fields.len() >= 14 && fields.contains("landmark"), "{fields:?}");
+    assert!(fields.len() >= 14 && fields.contains("digest"), "{fields:?}");
     let all = [verbs, conditions, actions, roles, operations, fields];
     for word in all.iter().flatten().filter(|word| !FRAGMENTS.contains(&word.as_str())) {
         assert!(explains(&document, word), "the manual does not explain “{word}”");
@@ -156,7 +156,7 @@ fn settings_and_bugs_are_documented() {
         let document = text(&page);
         // The last four settings are common to all systems, and are top-level fields in a file.
         let settings = open(&SavedRun::new(system.name)).setup().settings();
-        let keys = settings.iter().rev().skip(4).map(|setting| alias::standard_key(&setting.key));
+        let keys = settings.iter().rev().skip(4).map(|setting| setting.key.as_str());
         for word in keys.chain(system.bugs.iter().map(|bug| bug.name)) {
             assert!(explains(&document, word), "{page} does not explain “{word}”");
         }
@@ -306,7 +306,6 @@ fn names_in_trace(toml: &str) -> BTreeSet<String> {
 
 /// A run with settings beyond the paper's plain Raft, which add fields to its trace.
 const EVERY_SETTING: &str = r#"
-format = 1
 system = "raft"
 until = "4s"
 action = [

@@ -2,7 +2,6 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 
-mod aliases;
 mod assignment;
 mod bugs;
 #[cfg(unix)]
@@ -28,6 +27,7 @@ mod manual;
 mod metrics;
 mod model_check;
 mod node;
+mod old_words;
 mod options;
 #[cfg(unix)]
 mod output_files;

@@ -189,8 +189,8 @@ fn prefix_run(settings: &str, steps: &[&str]) -> String {
 #[ignore = "slow: explores many states"]
 fn starts_from_end_of_run() {
     let settings = "[config]\nservers = 3\nclients = 1\nthink = \"off\"\nnoop = true\n";
-    let buggy = format!("{settings}flaw = \"vote-not-durable\"\n");
-    let steps = ["timeout s1 election", "deliver s1>s2#1", "power s2"];
+    let buggy = format!("{settings}bug = \"vote-not-durable\"\n");
+    let steps = ["timeout s1 election", "deliver s1>s2#1", "power off s2"];
     let from = ["model-check", "raft", "--from", "-", "--timeouts", "1", "--crashes", "0"];
     let found = synod(&from, &prefix_run(&buggy, &steps)).assert_status(1);
     found.assert_starts_with("One vote per term is violated after 5 steps: ");
@@ -199,7 +199,7 @@ fn starts_from_end_of_run() {
     let replay = synod(&["run", link_in(&found.stdout)], "");
     assert!(replay.status == 1 && !replay.stdout.contains("Skipped"), "{}", replay.stdout);
     // Without the bug, a server requests votes only after its own vote is on disk.
-    let steps = ["timeout s1 election", "sync s1", "deliver s1>s2#1", "power s2"];
+    let steps = ["timeout s1 election", "sync s1", "deliver s1>s2#1", "power off s2"];
     synod(&from, &prefix_run(settings, &steps)).assert_status(0);
 
     let (valid, conflict) = (prefix_run(settings, &steps), "takes its settings from the run");

@@ -26,7 +26,7 @@ fn faulty_run(config: &str) -> String {
         "restart s1",
         "restart s2",
         "restart s3",
-        "power follower",
+        "power off follower",
         "c1 delete /y",
         "restart s1",
         "restart s2",
@@ -40,7 +40,7 @@ fn faulty_run(config: &str) -> String {
         "resume s2",
         "resume s3",
         "c3 close",
-        "power leader",
+        "power off leader",
         "restart s1",
         "restart s2",
         "restart s3",
@@ -252,7 +252,7 @@ fn checker_accepts_correct_runs_under_faults() {
         assert!(watches.clone().any(|client| client["outcome"]["error"] == "NodeExists"));
         assert!(lines.iter().any(|line| line["also_lost"].is_array()), "seed {seed}");
     }
-    for (name, text) in scenarios().filter(|(_, text)| !text.contains("flaw =")) {
+    for (name, text) in scenarios().filter(|(_, text)| !text.contains("bug =")) {
         let lines = trace(&text, &[]);
         assert_eq!(check(&lines), [""; 0], "{name}");
         let sent = lines.iter().filter_map(|line| line["sent"].as_array()).flatten();
@@ -269,7 +269,7 @@ fn checker_accepts_correct_runs_under_faults() {
 #[test]
 #[ignore = "slow: writes and checks whole traces"]
 fn detects_ack_before_fsync() {
-    let lines = trace(&faulty_run("flaw = \"ack-before-disk\"\n"), &[]);
+    let lines = trace(&faulty_run("bug = \"ack-before-disk\"\n"), &[]);
     let errors = check(&lines);
     let expected = "ACK precedes the fsync";
     assert!(errors.iter().any(|error| error.ends_with(expected)), "{errors:?}");

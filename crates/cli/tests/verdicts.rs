@@ -103,6 +103,7 @@ fn program_for_maelstrom_gets_its_rules_in_a_scenario() {
     synod(&["show", "-"], &run("system")).assert_prints("maelstrom-rules = \"on\"");
     let stored = synod(&["show", "-"], &run("lab")).assert_status(0).stdout;
     assert!(!stored.contains("maelstrom-rules"), "{stored}");
+    assert_eq!(synod(&["show", "-"], &stored).stdout, stored);
 }
 
 const IDS: &str = r#"exercise = 1

@@ -97,7 +97,7 @@ fn names_the_message_that_a_partition_has_cost() {
         seed = 0
         until = "3s"
         config = { workload = "broadcast", servers = 3, settle = "1s" }
-        action = [{ at = "25ms", do = "cut s3 s1" }, { at = "885ms", do = "heal s3 s1" }]
+        action = [{ at = "25ms", do = "cut s3 s1" }, { at = "885ms", do = "reconnect s3 s1" }]
         [[program.file]]
         name = "once.js"
         text = """

@@ -3,7 +3,7 @@
 use catalog::decks::Runs;
 use playback::{OpenError, Simulation};
 use run_format::check::RunField::SettingValue;
-use run_format::{Action, ClockMode, SavedRun, alias};
+use run_format::{Action, ClockMode, SavedRun};
 use view_model::{Bug, SettingForm};
 
 use crate::features::deck::OpenDeck;
@@ -135,7 +135,7 @@ impl FieldError {
         };
         let key = saved.config[index].key.clone();
         // The field's label names the setting, unless the error is about another one.
-        let at_field = setting.filter(|it| it.key.as_deref() == Some(alias::standard_key(&key)));
+        let at_field = setting.filter(|it| it.key.as_ref() == Some(&key));
         Some(Self { message: at_field.map_or(message, |it| it.reason), key })
     }
 }

@@ -4,7 +4,6 @@ use std::ffi::OsString;
 use std::io::{self, Write};
 
 use catalog::model_check::{ViolatingRun, describe_expected, describe_missed_bug};
-use run_format::alias::{standard_invariant, standard_key};
 use run_format::{SavedRun, Setting};
 use serde_json::json;
 use system_api::SystemEntry;
@@ -139,7 +138,7 @@ impl Options {
             timeouts: self.timeouts.unwrap_or(defaults.timeouts),
             disks: self.disks.unwrap_or(defaults.disks),
             workload: self.workload.unwrap_or(defaults.workload),
-            invariant: self.invariant.map(|name| standard_invariant(&name).to_owned()),
+            invariant: self.invariant,
         };
         // Reports invalid settings before the check starts.
         (checker.start)(&run, &bounds).map_err(|error| invalid(error.to_string()))?;
@@ -366,7 +365,7 @@ fn count(number: u8, noun: &str, plural_suffix: &str) -> String {
 
 fn describe_bounds(run: &SavedRun, bounds: &Bounds) -> String {
     let settings =
-        run.config.iter().map(|Setting { key, value }| format!("{} {value}", standard_key(key)));
+        run.config.iter().map(|Setting { key, value }| format!("{key} {value}"));
     let mut parts: Vec<String> = settings.collect();
     let before = run.interventions.len();
     parts.extend((0 < before).then(|| format!("a prefix of {before} steps")));

@@ -3,7 +3,6 @@
 use std::ops::Range;
 
 use run_format::Setting;
-use run_format::alias::stored_key;
 use run_format::check::TIME_US_MAX;
 use run_format::duration::parse_us;
 use system_api::SystemEntry;
@@ -17,7 +16,7 @@ pub(crate) fn time(text: &str) -> Result<u64, String> {
 
 /// A setting, as `KEY=VALUE`.
 pub(crate) fn setting(text: &str) -> Result<Setting, String> {
-    let parts = text.split_once('=').map(|(key, value)| new_setting(stored_key(key), value));
+    let parts = text.split_once('=').map(|(key, value)| new_setting(key, value));
     parts.ok_or_else(|| "enter KEY=VALUE, such as servers=5".to_owned())
 }
 

@@ -32,7 +32,12 @@ fn playgrounds_keep_their_settings() {
         // A later version may have more settings.
         let settings = sim.setup().settings();
         for (key, released) in fixture["settings"].as_object().unwrap() {
-            let current = settings.iter().find(|form| form.key == *key);
+            let key = match key.as_str() {
+                "flaw" => "bug",
+                "patience" => "view-change-timeout",
+                unchanged => unchanged,
+            };
+            let current = settings.iter().find(|form| form.key == key);
             assert_eq!(current.map(|form| form.value.as_str()), released.as_str(), "{name}: {key}");
         }
     }

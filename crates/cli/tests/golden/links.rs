@@ -61,8 +61,8 @@ fn names_are_unique() {
 
 /// The verbs of the faults that all systems share.
 const FAULTS: &str = "crash power wipe return restart pause resume timeout sync \
-    partition isolate bridge ring cut flap clog unclog heal \
-    slow normal delay loss lose duplicate fsync cpu skew jump drift \
+    partition isolate bridge ring cut flap clog unclog heal reconnect \
+    slow speed delay loss lose duplicate fsync cpu skew jump drift \
     drop replay swap hold release deliver";
 
 /// The client commands and other verbs that only one system has.

@@ -431,7 +431,7 @@ pub(super) fn is_invisible(c: char) -> bool {
         || matches!(c, '\u{fe00}'..='\u{fe0f}' | '\u{e0000}'..='\u{e0fff}')
 }
 
-/// Fields are displayed by their stored names, so a recorded digest is a `landmark`.
+/// Fields are displayed by their names in a file.
 impl fmt::Display for RunField {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -467,8 +467,8 @@ impl fmt::Display for RunField {
             Self::Interventions => f.write_str("interventions"),
             Self::Intervention(index) => write!(f, "intervention {}", index + 1),
             Self::Suspension => f.write_str("suspension"),
-            Self::RecordedDigests => f.write_str("landmarks"),
-            Self::RecordedDigest(index) => write!(f, "landmark {}", index + 1),
+            Self::RecordedDigests => f.write_str("digests"),
+            Self::RecordedDigest(index) => write!(f, "digest {}", index + 1),
             Self::SavedPosition => f.write_str("moment"),
         }
     }

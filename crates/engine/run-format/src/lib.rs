@@ -7,7 +7,6 @@
 //! A run has a *script*, the actions that its author planned, and *interventions*, the commands
 //! that a user entered while it ran. A *stop* is an action after which playback waits.
 
-pub mod alias;
 pub mod check;
 pub mod deck;
 mod dictionary;
@@ -16,6 +15,7 @@ pub mod given;
 pub mod link;
 pub mod names;
 pub mod normalize;
+mod old_words;
 pub mod pair;
 pub mod presentation;
 pub mod program;
@@ -27,7 +27,6 @@ mod varint;
 use sim::delay::Delay;
 pub use sim::{Network, duration};
 
-pub use self::alias::BUG_KEY;
 pub use self::check::{ValidationError, validate};
 pub use self::file::FileError;
 pub use self::link::LinkError;
@@ -154,12 +153,15 @@ pub fn is_link(text: &str) -> bool {
     !has_system_field(text) && (is_address || link::contains_link(text))
 }
 
-/// Whether a line of the text sets `system` or its older name `lab`, as every scenario file does.
+/// The key of the setting that names the injected bug.
+pub const BUG_KEY: &str = "bug";
+
+/// Whether a line of the text sets `system`, as every scenario file does.
 pub fn has_system_field(text: &str) -> bool {
     text.split(['\n', '\r']).any(|line| {
         let line = line.trim_start_matches(|c: char| c.is_whitespace() || c == '>');
         let key = line.split_once('=').map_or("", |(key, _)| key.trim_end());
-        key.eq_ignore_ascii_case("system") || key.eq_ignore_ascii_case("lab")
+        old_words::field(key).eq_ignore_ascii_case("system")
     })
 }
 
@@ -367,10 +369,10 @@ pub enum Trigger {
 }
 
 impl Trigger {
-    /// The stored condition of an action that directly follows the previous one.
-    pub const IMMEDIATELY: &str = "at once";
-    /// The stored condition of an action that waits for an invariant violation.
-    pub const VIOLATION: &str = "promise broken";
+    /// The condition of an action that directly follows the previous one.
+    pub const IMMEDIATELY: &str = "immediately";
+    /// The condition of an action that waits for an invariant violation.
+    pub const VIOLATION: &str = "invariant violated";
 
     /// The time of an action that follows everything at this instant. A timed action goes before the
     /// steps of its own instant, so the stored time is the next microsecond.

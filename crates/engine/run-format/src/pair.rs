@@ -148,7 +148,7 @@ mod tests {
 
     #[test]
     fn second_run_error_has_line_number() {
-        let text = "lab = \"raft\"\n[with]\nlab = \"pbft\"\nseeds = 2\n";
+        let text = "system = \"raft\"\n[with]\nsystem = \"pbft\"\nseeds = 2\n";
         let error = "Line 4: unknown field `seeds`; did you mean `seed`?".to_owned();
         assert_eq!((read(text), second(text)), (Err(error.clone()), Some(Err(error))));
     }

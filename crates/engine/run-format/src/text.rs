@@ -53,7 +53,7 @@ mod tests {
 
     #[test]
     fn decodes_utf8_and_utf16() {
-        let text = "lab = \"raft\"\ntitle = \"Prüfung 🗳\"\n";
+        let text = "system = \"raft\"\ntitle = \"Prüfung 🗳\"\n";
         let units: Vec<u16> = [0xfeff].into_iter().chain(text.encode_utf16()).collect();
         let little = units.iter().flat_map(|unit| unit.to_le_bytes()).collect();
         let big = units.iter().flat_map(|unit| unit.to_be_bytes()).collect();
@@ -66,7 +66,7 @@ mod tests {
 
     #[test]
     fn encoding_error_has_line_number() {
-        let error = decode(b"lab = \"raft\"\r\n\r\ntitle = \"Pr\xfcfung\"".to_vec()).unwrap_err();
+        let error = decode(b"system = \"raft\"\r\n\r\ntitle = \"Pr\xfcfung\"".to_vec()).unwrap_err();
         assert_eq!(error.to_string(), "Line 3 is not UTF-8: save the file as UTF-8");
     }
 }

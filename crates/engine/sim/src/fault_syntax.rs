@@ -37,7 +37,12 @@ pub enum ParseFaultError {
 /// Parses a fault. `node` looks a node up by its name.
 pub fn parse(text: &str, node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     let tokens: Vec<&str> = text.split_whitespace().collect();
-    let (verb, rest) = tokens.split_first().ok_or_else(|| ParseFaultError::Verb(String::new()))?;
+    let (verb, rest) = match tokens.as_slice() {
+        ["power", "off", rest @ ..] => ("power off", rest),
+        ["speed", "up", rest @ ..] => ("speed up", rest),
+        [verb, rest @ ..] => (*verb, rest),
+        [] => return Err(ParseFaultError::Verb(String::new())),
+    };
     let node_fault = |make: fn(NodeId) -> Fault| match rest {
         [name] => parse_node(name, node).map(make),
         _ => Err(ParseFaultError::Usage("crash s1")),
@@ -46,16 +51,16 @@ pub fn parse(text: &str, node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
         [id] => packet(id, node).map(make),
         _ => Err(ParseFaultError::Usage(usage)),
     };
-    match *verb {
+    match verb {
         "crash" => node_fault(Fault::Crash),
-        "power" => node_fault(Fault::PowerLoss),
+        "power off" => node_fault(Fault::PowerLoss),
         "wipe" => node_fault(Fault::LoseDisk),
         "restart" => node_fault(Fault::Restart),
         "return" => node_fault(Fault::Rejoin),
         "pause" => node_fault(Fault::Pause),
         "resume" => node_fault(Fault::Resume),
         "isolate" => node_fault(Fault::Isolate),
-        "normal" => node_fault(Fault::NormalSpeed),
+        "speed up" => node_fault(Fault::NormalSpeed),
         "drop" => message(Fault::Drop, "drop s1>s2#3, drop s1>s2 TYPE"),
         "duplicate" => network::duplicate(rest, node),
         "replay" => network::replay(rest, node),
@@ -63,7 +68,8 @@ pub fn parse(text: &str, node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
         "hold" => message(Fault::Hold, "hold s1>s2#3"),
         "release" => message(Fault::Release, "release s1>s2#3"),
         "deliver" => message(Fault::DeliverNow, "deliver s1>s2#3, deliver s1>s2 TYPE"),
-        "heal" => heal(rest, node),
+        "heal" => heal(rest),
+        "reconnect" => reconnect(rest, node),
         "cut" => cut(rest, node),
         "partition" => partition(rest, node),
         "bridge" => network::bridge(rest, node),
@@ -90,15 +96,21 @@ pub fn parse(text: &str, node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
     }
 }
 
-fn heal(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
+fn heal(rest: &[&str]) -> Result<Fault, ParseFaultError> {
     match rest {
         [] | ["all"] => Ok(Fault::HealAll),
         ["partition"] => Ok(Fault::EndPartition),
         ["bridge"] => Ok(Fault::EndBridge),
         ["ring"] => Ok(Fault::EndRing),
+        _ => Err(ParseFaultError::Usage("heal all, heal partition, heal bridge, heal ring")),
+    }
+}
+
+fn reconnect(rest: &[&str], node: Lookup<'_>) -> Result<Fault, ParseFaultError> {
+    match rest {
         [name] => Ok(Fault::Heal(parse_node(name, node)?)),
         [a, b] => Ok(Fault::HealLink(parse_node(a, node)?, parse_node(b, node)?)),
-        _ => Err(ParseFaultError::Usage("heal s1, heal s1 s2, heal partition, heal all")),
+        _ => Err(ParseFaultError::Usage("reconnect s1, reconnect s1 s2, heal all")),
     }
 }
 
@@ -207,16 +219,16 @@ pub fn show(fault: &Fault, name: &dyn Fn(NodeId) -> String) -> String {
     let message = |verb: &str, id: &PacketId| format!("{verb} {}", show_packet(*id, name));
     match fault {
         Fault::Crash(node) => node_fault("crash", node),
-        Fault::PowerLoss(node) => node_fault("power", node),
+        Fault::PowerLoss(node) => node_fault("power off", node),
         Fault::LoseDisk(node) => node_fault("wipe", node),
         Fault::Restart(node) => node_fault("restart", node),
         Fault::Rejoin(node) => node_fault("return", node),
         Fault::Pause(node) => node_fault("pause", node),
         Fault::Resume(node) => node_fault("resume", node),
         Fault::Isolate(node) => node_fault("isolate", node),
-        Fault::NormalSpeed(node) => node_fault("normal", node),
-        Fault::Heal(node) => node_fault("heal", node),
-        Fault::HealLink(a, b) => format!("heal {} {}", name(*a), name(*b)),
+        Fault::NormalSpeed(node) => node_fault("speed up", node),
+        Fault::Heal(node) => node_fault("reconnect", node),
+        Fault::HealLink(a, b) => format!("reconnect {} {}", name(*a), name(*b)),
         Fault::HealAll => "heal all".to_owned(),
         Fault::StopClock => "clock stopped".to_owned(),
         Fault::RunClock => "clock runs".to_owned(),
@@ -338,7 +350,7 @@ mod tests {
     fn faults_round_trip_as_text() {
         for text in [
             "crash s1",
-            "power s2",
+            "power off s2",
             "restart s1",
             "pause s1",
             "resume s1",
@@ -380,12 +392,12 @@ mod tests {
             "partition s1",
             "heal partition",
             "heal all",
-            "heal s1",
-            "heal s1 s2",
+            "reconnect s1",
+            "reconnect s1 s2",
             "cut s1 s2",
             "cut s1 > s2",
             "slow s1 10",
-            "normal s1",
+            "speed up s1",
             "delay all constant 5ms",
             "delay s1 s2 uniform 10ms 15ms",
             "delay s1 s2 normal",
@@ -407,7 +419,7 @@ mod tests {
     fn distinguishes_repairs_from_faults() {
         let is_repair = |text| parse(text, &node).map(|fault| fault.is_repair());
         let healing =
-            ["restart s1", "resume s1", "heal all", "heal s1 s2", "cpu s1 normal", "loss 0"];
+            ["restart s1", "resume s1", "heal all", "reconnect s1 s2", "cpu s1 normal", "loss 0"];
         for text in healing.into_iter().chain(["lose append 0 from s1", "skew s1 normal"]) {
             assert_eq!(is_repair(text), Ok(true), "{text}");
         }

@@ -3,7 +3,6 @@
 use std::fmt;
 use std::rc::Rc;
 
-use run_format::alias::standard_key;
 use run_format::duration::{DurationError, parse_us, show_us};
 use run_format::{Program, SavedRun, Setting};
 use view_model::{Bug, SettingForm, SettingKind, format_duration};
@@ -193,9 +192,8 @@ impl Settings {
         let mut is_set = vec![false; specs.len()];
         for Setting { key, value } in saved {
             let position = specs.iter().position(|spec| spec.key == key);
-            let key = standard_key(key);
             let Some(index) = position else {
-                let keys: Vec<&str> = specs.iter().map(|spec| standard_key(spec.key)).collect();
+                let keys: Vec<&str> = specs.iter().map(|spec| spec.key).collect();
                 let unknown = format!("unknown key (choose from {})", keys.join(", "));
                 let reason = match run_format::likely_match(key, keys.iter().copied()) {
                     Some(likely) => format!("{unknown}. Did you mean “{likely}”?"),
@@ -253,7 +251,7 @@ impl Settings {
             }
             Requirement::OneOf(..) | Requirement::NotOff(_) => return None,
         };
-        let (key, value) = (standard_key(spec.key), self.text(other));
+        let (key, value) = (spec.key, self.text(other));
         Some(format!("Setting “{key}” has no effect with {other} = \"{value}\". {remedy}"))
     }
 
@@ -285,8 +283,8 @@ impl Settings {
     /// A message for each setting that the run sets, and for which the servers grant another value.
     pub fn changed(&self) -> Vec<String> {
         let message = |Grant { key, value, rule }: &Grant| {
-            let (name, asked) = (standard_key(key), self.text(key));
-            format!("Setting “{name}” asks for {asked}, but the servers grant {value}: {rule}")
+            let asked = self.text(key);
+            format!("Setting “{key}” asks for {asked}, but the servers grant {value}: {rule}")
         };
         self.grants.iter().filter(|grant| self.is_set(grant.key)).map(message).collect()
     }

@@ -8,7 +8,7 @@ use view_model::{Bug, SettingForm};
 /// The keys of the cluster size.
 const SIZE: &[&str] = &["servers", "replicas"];
 /// The keys of the timeout after which a server suspects its leader.
-const LEADER_TIMEOUT: &[&str] = &["election-timeout", "patience"];
+const LEADER_TIMEOUT: &[&str] = &["election-timeout", "view-change-timeout"];
 /// Keys that mean the same in all systems, whatever their labels.
 const SYNONYMS: [&[&str]; 4] = [SIZE, LEADER_TIMEOUT, &["clients"], &["snapshot-count"]];
 

@@ -74,7 +74,7 @@ fn removing_any_finding_removes_violation() {
                 .any(|it| it.name == violation.invariant && it.state == InvariantState::Violated)
         };
         let mut correct = run.clone();
-        correct.config.retain(|it| it.key != run_format::alias::BUG_KEY);
+        correct.config.retain(|it| it.key != run_format::BUG_KEY);
         if frame.bug.is_some() && !names_bug && !violates(&correct) {
             failures.push("the bug is not named".to_owned());
         }

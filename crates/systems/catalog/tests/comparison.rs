@@ -144,7 +144,7 @@ fn lists_incompatible_settings() {
         translate("system = 'raft'\nconfig = { servers = 9, reads = 'read-index' }", "multipaxos");
     assert_eq!(lines, ["Servers: 9, 7", "Read mode: read-index, log"]);
     let (pbft, lines) = translate("system = 'multipaxos'\nconfig = { window = 3 }", "pbft");
-    assert_eq!(config(&pbft), ["clients=2", "patience=150ms", "think=200ms", "timeout=1s"]);
+    assert_eq!(config(&pbft), ["clients=2", "think=200ms", "timeout=1s", "view-change-timeout=150ms"]);
     assert_eq!(lines, ["Servers: 3, 4", "Window (α): 3, –"]);
 }
 

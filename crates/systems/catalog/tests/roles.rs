@@ -9,7 +9,7 @@ use crate::harness::Sim;
 const SCRIPT: &str = r#"
 action = [
     { when = "leader elected", do = "c1 put x 1 to leader" },
-    { when = "at once", do = "partition minority c1" },
+    { when = "immediately", do = "partition minority c1" },
     { at = "2s", do = "heal partition" },
     { at = "2100ms", do = "partition halves" },
     { at = "2110ms", do = "heal partition" },

@@ -16,7 +16,7 @@ until = "2s"
 hide = ["logs"]
 action = [
     { when = "leader elected", ask = "First?", answer = "One.", hide = ["terms"] },
-    { when = "at once", do = "crash leader" },
+    { when = "immediately", do = "crash leader" },
     { at = "700ms", say = "Seen.", pause = true },
     { at = "800ms", ask = "Second?", answer = "Two." },
     { at = "900ms", reveal = true },
@@ -174,7 +174,7 @@ action = [
     { when = "leader elected", say = "A leader.", pause = true },
     { at = "500ms", ask = "Task: depose it." },
     { when = "no leader", say = "Done.", pause = true },
-    { when = "at once", do = "heal all" },
+    { when = "immediately", do = "heal all" },
 ]
 "#;
     for dropped in [1, 2] {

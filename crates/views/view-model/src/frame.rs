@@ -1,9 +1,8 @@
 //! The picture at the playhead, with the state of the invariants, the faults and the script.
 //! The serialised keys are stored names of `window.synod`, which never change.
 
-use run_format::alias::stored_invariant;
 use scene::Scene;
-use serde::{Serialize, Serializer};
+use serde::Serialize;
 use sim::Sentence;
 
 use crate::{Bug, Metrics, SourceLine};
@@ -211,7 +210,6 @@ fn as_text<S: Serializer>(sentence: &Sentence, serializer: S) -> Result<S::Ok, S
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct InvariantStatus {
     /// The name in the literature: `Election Safety`.
-    #[serde(serialize_with = "as_stored")]
     pub name: String,
     /// Its statement: `At most one leader per term`.
     #[serde(rename = "words")]
@@ -224,11 +222,6 @@ pub struct InvariantStatus {
     pub assumptions: Vec<&'static str>,
     /// The assumption that was broken, if it was violated and every violation was expected.
     pub broken_assumption: Option<String>,
-}
-
-/// Writes the name of an invariant in the stored form, which `window.synod` reports.
-fn as_stored<S: Serializer>(invariant: &str, serializer: S) -> Result<S::Ok, S::Error> {
-    serializer.serialize_str(stored_invariant(invariant))
 }
 
 /// Whether an invariant holds.
@@ -307,7 +300,7 @@ pub struct Skipped {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ViolationReport {
     /// The name of the invariant.
-    #[serde(rename = "promise", serialize_with = "as_stored")]
+    #[serde(rename = "promise")]
     pub invariant: String,
     /// The evidence, in a sentence or two.
     #[serde(rename = "words", serialize_with = "as_text")]

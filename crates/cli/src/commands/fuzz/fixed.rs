@@ -2,7 +2,6 @@
 
 use std::fmt;
 
-use run_format::alias::standard_key;
 use run_format::normalize::setting_value;
 use run_format::{BUG_KEY, Setting};
 use serde_json::Value;
@@ -44,7 +43,7 @@ impl FixedSettings {
     }
 
     pub(super) fn json(&self) -> Value {
-        self.0.iter().map(|setting| (standard_key(&setting.key), setting.value.as_str())).collect()
+        self.0.iter().map(|setting| (setting.key.as_str(), setting.value.as_str())).collect()
     }
 }
 
@@ -53,7 +52,7 @@ impl fmt::Display for FixedSettings {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for Setting { key, value } in &self.0 {
             let quote = if value.contains(' ') { "\"" } else { "" };
-            write!(f, " --set {}={quote}{value}{quote}", standard_key(key))?;
+            write!(f, " --set {key}={quote}{value}{quote}")?;
         }
         Ok(())
     }

@@ -9,7 +9,6 @@ use std::io::{self, Write};
 use std::rc::Rc;
 
 use protocol::{Micros, NodeId};
-use run_format::alias::stored_invariant;
 use run_format::{ClockMode, SavedPosition, SavedRun};
 use serde::Serialize;
 use sim::{Choice, Event, Fault, PacketId, Step, World, fault_syntax};
@@ -237,7 +236,7 @@ impl TraceWriter<'_> {
 
     fn write_summary(&mut self, options: &TraceOptions<'_>) -> Result<(), TraceError> {
         let line = |violation: &verify::Violation| ViolationLine {
-            invariant: stored_invariant(violation.invariant.name),
+            invariant: violation.invariant.name,
             evidence: violation.message.to_string(),
             at_us: violation.at.0,
             n: violation.step,

@@ -9,7 +9,6 @@ use super::{
     Card, ConceptFigure, Content, Deck, FORMAT, ID_MAX, NOTES_MAX, NamedScenario, POINTS_MAX,
     PROSE_MAX, SLIDER_VALUES_MAX, SLIDES_MAX, START_US_MAX, Slide, Slider, StripLane, Table, id,
 };
-use crate::alias::stored_key;
 use crate::check::{NAME_MAX, TEXT_MAX, TITLE_MAX, clean_text};
 use crate::file::code::{Files, apply_edits, check_limit, read_text};
 use crate::file::{
@@ -369,7 +368,7 @@ fn read_slider(slide: &Fields<'_>) -> Result<Option<Slider>, FileError> {
     check_limit(&slider, "values", values.len(), (SLIDER_VALUES_MAX, "values"))?;
     let longest = values.iter().map(|value| value.chars().count()).max().unwrap_or(0);
     check_limit(&slider, "values", longest, (NAME_MAX, "characters in one value"))?;
-    Ok(Some(Slider { setting: stored_key(&setting).to_owned(), values }))
+    Ok(Some(Slider { setting: crate::old_words::setting(&setting).to_owned(), values }))
 }
 
 /// One line of text; empty if the field is absent.

@@ -4,7 +4,6 @@ use std::fmt::{self, Write};
 
 use super::ShownCode;
 use super::{Card, ConceptFigure, Content, Deck, FORMAT, Slide, Slider, StopRef, StripLane};
-use crate::alias::standard_key;
 use crate::duration::show_us;
 use crate::file::{Quoted, nested, write_list, write_optional, write_presentation};
 use crate::pair;
@@ -84,7 +83,7 @@ fn write_rows(rows: &[Vec<String>], text: &mut String) -> fmt::Result {
 }
 
 fn write_slider(slider: &Slider, text: &mut String) -> fmt::Result {
-    let setting = Quoted(standard_key(&slider.setting));
+    let setting = Quoted(&slider.setting);
     let values: Vec<String> = slider.values.iter().map(|it| Quoted(it).to_string()).collect();
     writeln!(text, "slider = {{ setting = {setting}, values = [{}] }}", values.join(", "))
 }

@@ -1,8 +1,7 @@
 //! Reads a run from TOML.
 //!
 //! A field that is absent takes its value from [`SavedRun::new`]. An unknown field is an error, and
-//! every error names its line. Keys such as `lab`, `say`, `beat` and `landmark` are stored names,
-//! which never change.
+//! every error names its line.
 
 mod fields;
 
@@ -12,7 +11,6 @@ use std::str::FromStr;
 use toml::de::{DeTable, DeValue};
 
 pub use self::fields::Fields;
-use crate::alias::{standard_invariant, stored_condition, stored_key};
 use crate::check::{ACTIONS_MAX, RunField, clean_text, collapse_spaces, validate};
 use crate::duration::parse_us;
 use crate::file::repair::repair;
@@ -21,11 +19,14 @@ use crate::solution::{CHOICE_MAX, CHOICES_MAX};
 use crate::syntax::Syntax;
 use crate::{
     Action, ClockMode, DisplayNames, Expect, Intervention, Program, RecordedDigest, SavedPosition,
-    SavedRun, Setting, Solution, SourceFile, Suspension, Trigger,
+    SavedRun, Setting, Solution, SourceFile, Suspension, Trigger, old_words,
 };
 
 /// The maximum size of a file, in bytes.
 pub const FILE_MAX: usize = 1 << 20;
+
+/// The version of the format that Synod writes.
+pub(super) const FORMAT: u64 = 2;
 
 /// Why a file cannot be read. Lines are numbered from 1.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -116,7 +117,6 @@ const ROOT: &[&str] = &[
     "with",
     "format",
     "system",
-    "lab",
     "title",
     "about",
     "questions",
@@ -135,18 +135,19 @@ const ROOT: &[&str] = &[
     "action",
     "intervention",
     "suspension",
-    "landmark",
+    "digest",
     "moment",
 ];
 
 fn read_run(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, FileError> {
     if let Some(format) = root.integer("format")?
-        && format != 1
+        && !(1..=FORMAT).contains(&format)
     {
         return Err(root.unsupported_format("format", format));
     }
     root.deny_unknown(names)?;
-    let mut run = SavedRun::new(&read_system(root)?);
+    let system = root.string("system")?.ok_or_else(|| root.missing("system"))?;
+    let mut run = SavedRun::new(&collapse_spaces(system).replace(' ', "-"));
     run.title = root.string("title")?.map(clean_text).unwrap_or_default();
     run.about = root.string("about")?.map(clean_text).unwrap_or_default();
     run.questions = root.strings("questions")?.into_iter().map(clean_text).collect();
@@ -154,14 +155,14 @@ fn read_run(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, FileE
     run.expect = read_expect(root)?;
     run.presentation = read_presentation(root)?;
     run.names = read_display_names(root)?;
+    let interventions = root.tables("intervention")?;
+    run.interventions = interventions.iter().map(read_intervention).collect::<Result<_, _>>()?;
     read_setup_and_script(root, &[], &mut run)?;
     if !root.is_written_by_synod() {
         add_maelstrom_rules(&mut run);
     }
-    let interventions = root.tables("intervention")?;
-    run.interventions = interventions.iter().map(read_intervention).collect::<Result<_, _>>()?;
     run.suspension = root.table("suspension")?.as_ref().map(read_suspension).transpose()?;
-    run.digests = root.tables("landmark")?.iter().map(read_digest).collect::<Result<_, _>>()?;
+    run.digests = root.tables("digest")?.iter().map(read_digest).collect::<Result<_, _>>()?;
     run.position = root.table("moment")?.as_ref().map(read_position).transpose()?;
     Ok(run)
 }
@@ -205,19 +206,8 @@ pub fn read_setup_and_script(
     }
     run.script =
         root.tables("action")?.iter().map(|it| read_action(it, extra)).collect::<Result<_, _>>()?;
+    old_words::translate(run);
     Ok(())
-}
-
-/// Reads `system`, or its stored form `lab`. A file may have both if they agree.
-fn read_system(root: &Fields<'_>) -> Result<String, FileError> {
-    let name = |text| collapse_spaces(text).replace(' ', "-");
-    match (root.string("system")?.map(name), root.string("lab")?.map(name)) {
-        (Some(system), Some(lab)) if !system.eq_ignore_ascii_case(&lab) => {
-            Err(root
-                .error("lab", "`lab` is an older name of `system`; remove it or make both equal"))
-        }
-        (system, lab) => system.or(lab).ok_or_else(|| root.missing("system")),
-    }
 }
 
 fn read_clock(root: &Fields<'_>) -> Result<Option<ClockMode>, FileError> {
@@ -240,8 +230,8 @@ fn read_expect(root: &Fields<'_>) -> Result<Option<Expect>, FileError> {
     let Some(text) = root.string("expect")?.map(collapse_spaces) else { return Ok(None) };
     let expect = match text.split_once(' ') {
         None if text.eq_ignore_ascii_case("holds") => Some(Expect::Holds),
-        Some((verb, invariant)) if matches!(&*verb.to_lowercase(), "violates" | "breaks") => {
-            Some(Expect::Violates(standard_invariant(invariant).to_owned()))
+        Some((verb, invariant)) if old_words::outcome(verb).eq_ignore_ascii_case("violates") => {
+            Some(Expect::Violates(invariant.to_owned()))
         }
         None | Some(_) => None,
     };
@@ -262,8 +252,7 @@ fn read_config(root: &Fields<'_>, system: &str) -> Result<Vec<Setting>, FileErro
                 setting_text(value).ok_or_else(|| config.wrong_type(key, expected))?
             }
         };
-        let key = stored_key(&collapse_spaces(key)).to_owned();
-        Ok(Setting { key, value: collapse_spaces(&value) })
+        Ok(Setting { key: collapse_spaces(key), value: collapse_spaces(&value) })
     };
     config.in_order().into_iter().map(setting).collect()
 }
@@ -329,7 +318,6 @@ fn read_action(action: &Fields<'_>, extra: &[&'static str]) -> Result<Action, Fi
         "do",
         "say",
         "pause",
-        "beat",
         "ask",
         "answer",
         "choices",
@@ -344,9 +332,7 @@ fn read_action(action: &Fields<'_>, extra: &[&'static str]) -> Result<Action, Fi
     action.deny_unknown(&[&names[..], extra].concat())?;
     let trigger = match (action.duration("at")?, action.string("when")?) {
         (Some(us), None) => Trigger::At(us),
-        (None, Some(condition)) => {
-            Trigger::When(stored_condition(&collapse_spaces(condition)).to_owned())
-        }
+        (None, Some(condition)) => Trigger::When(collapse_spaces(condition)),
         (Some(_), Some(_)) | (None, None) => {
             return Err(action.error("when", "an action needs exactly one of `at` and `when`"));
         }
@@ -355,7 +341,7 @@ fn read_action(action: &Fields<'_>, extra: &[&'static str]) -> Result<Action, Fi
         trigger,
         statement: action.string("do")?.map(crate::normalize::one_line).unwrap_or_default(),
         caption: action.string("say")?.map(clean_text).unwrap_or_default(),
-        scripted_stop: read_pause(action)?,
+        scripted_stop: action.boolean("pause")?.unwrap_or(false),
         question: action.string("ask")?.map(clean_text).unwrap_or_default(),
         solution: read_solution(action)?,
         presentation: read_presentation(action)?,
@@ -418,13 +404,6 @@ fn read_names<T: FromStr<Err = String>>(
     table.has(key).then(|| parsed.collect()).transpose()
 }
 
-fn read_pause(action: &Fields<'_>) -> Result<bool, FileError> {
-    match (action.boolean("pause")?, action.boolean("beat")?) {
-        (Some(_), Some(_)) => Err(action.error("pause", "duplicate field `pause`; remove one")),
-        (pause, beat) => Ok(pause.or(beat).unwrap_or(false)),
-    }
-}
-
 fn read_intervention(intervention: &Fields<'_>) -> Result<Intervention, FileError> {
     intervention.deny_unknown(&["at", "nth", "do"])?;
     let text = intervention.string("do")?.ok_or_else(|| intervention.missing("do"))?;
@@ -464,15 +443,15 @@ fn read_position(position: &Fields<'_>) -> Result<SavedPosition, FileError> {
 }
 
 impl Fields<'_> {
-    /// Whether this run is in the form that Synod writes, and so means what it did when it was saved.
+    /// Whether this run is in a form that Synod writes, and so means what it did when it was saved.
     pub(super) fn is_written_by_synod(&self) -> bool {
-        self.has("lab")
+        self.integer("format") == Ok(Some(FORMAT)) || self.has_old_name("system")
     }
 
     /// The line of a field of the run, or of the nearest enclosing table that the file has.
     pub fn line_of(&self, field: RunField) -> usize {
         match field {
-            RunField::System => self.line(if self.has("system") { "system" } else { "lab" }),
+            RunField::System => self.line("system"),
             RunField::Title => self.line("title"),
             RunField::About => self.line("about"),
             RunField::Questions => self.line("questions"),
@@ -509,8 +488,8 @@ impl Fields<'_> {
             RunField::Interventions => self.line("intervention"),
             RunField::Intervention(index) => self.line_within("intervention", index, "do"),
             RunField::Suspension => self.line("suspension"),
-            RunField::RecordedDigests => self.line("landmark"),
-            RunField::RecordedDigest(index) => self.line_within("landmark", index, "before"),
+            RunField::RecordedDigests => self.line("digest"),
+            RunField::RecordedDigest(index) => self.line_within("digest", index, "before"),
             RunField::SavedPosition => self.line("moment"),
         }
     }

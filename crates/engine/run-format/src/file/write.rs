@@ -1,11 +1,9 @@
 //! Writes a run as readable TOML, always in the same order, so that files diff well.
-//!
-//! Keys such as `lab`, `say`, `beat` and `landmark` are stored names, which never change.
 
 use std::fmt::{self, Write};
 
 use super::multiline::{Multiline, StringTracker};
-use crate::alias::stored_invariant;
+use super::read::FORMAT;
 use crate::duration::show_us;
 use crate::given::{EMPTY_ROW, stored_rows};
 use crate::syntax::Syntax;
@@ -74,7 +72,7 @@ fn write_run(run: &SavedRun, text: &mut String) -> fmt::Result {
         write_list("keep", &kept, text)?;
     }
     for recorded in &run.digests {
-        writeln!(text, "\n[[landmark]]\nbefore = {}", recorded.before)?;
+        writeln!(text, "\n[[digest]]\nbefore = {}", recorded.before)?;
         writeln!(text, "digest = \"{:04x}\"", recorded.digest)?;
     }
     if let Some(position) = run.position {
@@ -99,8 +97,8 @@ fn write_program(program: &Program, text: &mut String) -> fmt::Result {
 }
 
 fn write_head(run: &SavedRun, text: &mut String) -> fmt::Result {
-    // Earlier releases read only `lab`, so the writer keeps that stored form of `system`.
-    writeln!(text, "format = 1\nlab = {}\ntitle = {}", Quoted(&run.system), Quoted(&run.title))?;
+    writeln!(text, "format = {FORMAT}\nsystem = {}", Quoted(&run.system))?;
+    writeln!(text, "title = {}", Quoted(&run.title))?;
     write_optional("about", &run.about, text)?;
     write_teaching_fields(run, text)?;
     write_presentation(&run.presentation, text)?;
@@ -123,7 +121,7 @@ fn write_teaching_fields(run: &SavedRun, text: &mut String) -> fmt::Result {
     let expect = match &run.expect {
         None => String::new(),
         Some(Expect::Holds) => "holds".to_owned(),
-        Some(Expect::Violates(invariant)) => format!("breaks {}", stored_invariant(invariant)),
+        Some(Expect::Violates(invariant)) => format!("violates {invariant}"),
     };
     write_optional("expect", &expect, text)
 }
@@ -145,7 +143,7 @@ fn write_action(action: &Action, text: &mut String) -> fmt::Result {
         writeln!(text, "reveal = true")?;
     }
     if action.scripted_stop {
-        writeln!(text, "beat = true")?;
+        writeln!(text, "pause = true")?;
     }
     match action.authorship {
         crate::Authorship::Own => {}

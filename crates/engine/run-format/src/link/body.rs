@@ -26,7 +26,7 @@ use crate::dictionary::{UnpackError, pack, unpack};
 use crate::varint::{compress_us, expand_us};
 use crate::{
     Action, ClockMode, Intervention, Network, RecordedDigest, SavedPosition, SavedRun, Setting,
-    Trigger,
+    Trigger, old_words,
 };
 
 /// Serialises a run, and returns the format version that it needs.
@@ -96,6 +96,7 @@ pub(super) fn from_bytes(version: Version, bytes: &[u8]) -> Result<SavedRun, Lin
     if !rest.is_empty() {
         return Err(LinkError::Malformed);
     }
+    old_words::translate(&mut run);
     validate(&run).map_err(LinkError::Invalid)?;
     Ok(run)
 }

@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 
 use super::LinkError;
 use super::body::BoundedVec;
-use crate::alias::{standard_invariant, stored_invariant};
 use crate::check::{ACTIONS_MAX, QUESTIONS_MAX, clean_text, collapse_spaces};
 use crate::{Action, Expect, SavedRun};
 
@@ -45,7 +44,7 @@ impl<'a> TeachingFields<'a> {
                 None => Expected::Unspecified,
                 Some(Expect::Holds) => Expected::Holds,
                 Some(Expect::Violates(invariant)) => {
-                    Expected::Violates(stored_invariant(invariant))
+                    Expected::Violates(invariant)
                 }
             },
             scripted_stops: BoundedVec(scripted_stops.collect()),
@@ -72,7 +71,7 @@ impl<'a> TeachingFields<'a> {
             Expected::Unspecified => None,
             Expected::Holds => Some(Expect::Holds),
             Expected::Violates(invariant) => {
-                Some(Expect::Violates(standard_invariant(&collapse_spaces(invariant)).to_owned()))
+                Some(Expect::Violates(collapse_spaces(invariant)))
             }
         };
         for index in self.scripted_stops.0 {

@@ -78,7 +78,7 @@ fn finds_mangled_link_in_text() {
         assert_eq!(decode(&text), Ok(SavedRun::new("raft")), "{text}");
         assert!(contains_link(&text));
     }
-    assert!(!contains_link("lab = \"raft\"\nseeds = 1.5"));
+    assert!(!contains_link("system = \"raft\"\nseeds = 1.5"));
 }
 
 #[test]

@@ -26,7 +26,7 @@ fn actions(count: usize) -> Vec<Action> {
         ("3.25s", "partition s1 s2 | s3 s4 s5"),
         ("4700ms", "delay uniform 50ms 80ms"),
         ("entry 12 committed", "heal all"),
-        ("6.5s", "power s3"),
+        ("6.5s", "power off s3"),
         ("7.125s", "restart s3"),
         ("no leader", "cut s1 > s4"),
         ("9s", "slow a follower"),

@@ -49,10 +49,10 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         let node = target.node.or_else(|| self.server())?;
         match kind {
             FaultKind::Crash => self.node_fault(["crash", "restart"], node),
-            FaultKind::PowerLoss => self.node_fault(["power", "restart"], node),
+            FaultKind::PowerLoss => self.node_fault(["power off", "restart"], node),
             FaultKind::ClientCrash => self.client_crash(),
             FaultKind::Pause => self.node_fault(["pause", "resume"], node),
-            FaultKind::Isolate => self.node_fault(["isolate", "heal"], node),
+            FaultKind::Isolate => self.node_fault(["isolate", "reconnect"], node),
             FaultKind::RebootAndCampaign => self.reboot_and_campaign(target.node),
             FaultKind::LoseDisk => self.lose_disk(node),
             FaultKind::Slow => self.slow(node),
@@ -143,7 +143,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
             fault.later.push((request_us, S::request(self.world, self.rng, Some(leader))?));
         }
         if self.rng.permille(400) {
-            let verb = self.rng.choose(["crash", "power", "power"]);
+            let verb = self.rng.choose(["crash", "power off", "power off"]);
             let end_us = cut_us.max(request_us) + self.rng.below(4 * hop_us);
             fault.later.push((end_us, format!("{verb} {name}")));
         }
@@ -170,7 +170,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         let mut at_us = 0;
         for (hops, command) in [
             (3, format!("clog {link}")),
-            (2, format!("power {name}")),
+            (2, format!("power off {name}")),
             (1, format!("fsync {name} normal")),
             (1, format!("restart {name}")),
             (1, "heal partition".to_owned()),

@@ -6,7 +6,6 @@
 mod outcome;
 
 use playback::Simulation;
-use run_format::alias::standard_key;
 use run_format::check::{ACTIONS_MAX, TEXT_MAX, TITLE_MAX};
 use run_format::deck::{SLIDER_VALUES_MAX, Slide, Slider};
 use run_format::duration::{parse_us, show_us};
@@ -150,14 +149,13 @@ fn link_name(value: &str) -> String {
 fn form(runs: &Runs, key: &str) -> Result<SettingForm, String> {
     let find = |sim: &Simulation| sim.setup().settings().into_iter().find(|form| form.key == key);
     let (first, second) = runs.open()?;
-    let name = standard_key(key);
     let form = find(&first).ok_or_else(|| {
         let all = first.setup().settings();
-        let nearest = closest_match(name, all.iter().map(|form| standard_key(&form.key)));
-        format!("unknown setting “{name}”. Did you mean “{}”?", nearest.unwrap_or_default())
+        let nearest = closest_match(key, all.iter().map(|form| form.key.as_str()));
+        format!("unknown setting “{key}”. Did you mean “{}”?", nearest.unwrap_or_default())
     })?;
     if second.is_some_and(|sim| find(&sim).is_none_or(|it| it.effective != form.effective)) {
-        return Err(format!("both runs must have the same “{name}”, because it changes both"));
+        return Err(format!("both runs must have the same “{key}”, because it changes both"));
     }
     Ok(form)
 }

@@ -181,7 +181,7 @@ fn disconnected_release_deletes_lock_once() {
             (2_000, "isolate c2"),
             (2_000, "c2 connect s1"),
             (2_100, "c2 release"),
-            (2_200, "heal c2"),
+            (2_200, "reconnect c2"),
         ],
     );
     let lines = Sim::played(&run).grep_log("delete /lock/");

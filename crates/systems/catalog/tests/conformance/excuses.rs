@@ -12,11 +12,11 @@ use crate::harness::{Sim, assert_all_systems, scenario, scripted};
 /// Faults that break an assumption of some system, each with its repair. `NODE` is any node.
 const REPAIRED_FAULTS: [&[&str]; 6] = [
     &["wipe NODE", "return NODE"],
-    &["power NODE", "restart NODE"],
+    &["power off NODE", "restart NODE"],
     &["drift NODE 100000", "drift NODE normal"],
     &["jump NODE 60s", "jump NODE -60s"],
     &["pause NODE", "resume NODE"],
-    &["isolate NODE", "heal NODE"],
+    &["isolate NODE", "reconnect NODE"],
 ];
 
 /// The worst violation of a run: an unexpected one, if there is one.

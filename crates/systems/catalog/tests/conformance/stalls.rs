@@ -34,7 +34,7 @@ fn unrelated_fault_does_not_hide_liveness_bug() {
     assert_all_systems(|entry| {
         let (config, seconds) = match entry.name {
             "raft" => ("think = 'off', timers = 'etcd', timeout = '100ms'", 60),
-            "pbft" => ("think = 'off', patience = '100ms', status = '10s'", 600),
+            "pbft" => ("think = 'off', view-change-timeout = '100ms', status = '10s'", 600),
             "redis" => ("think = 'off', deployment = 'redlock', ttl = '1s', timeout = '800ms'", 60),
             "registry" => (
                 "backend = 'consistent', poll-interval = '10min', heartbeat = '1s', ttl = '3s'",

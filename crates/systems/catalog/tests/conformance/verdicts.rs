@@ -175,7 +175,7 @@ fn stale_local_read_violates_linearizability() {
 fn reconnected_client_gets_correct_reply() {
     let run = scripted(
         "system = 'pbft'\nuntil = '65s'\nconfig = { clients = 2 }",
-        &[(1_000, "isolate c2"), (60_000, "heal c2")],
+        &[(1_000, "isolate c2"), (60_000, "reconnect c2")],
     );
     let mut sim = Sim::played(&run);
     assert_ne!(sim.grep_log("c2 accepts the result"), []);

@@ -186,8 +186,8 @@ fn outcomes_of_random_faults_are_true() {
 #[ignore = "slow: plans two outcomes"]
 fn earlier_outage_does_not_hide_the_diagnosis() {
     let mut sim = slide("outages", "switch", 7);
-    sim.what_if("heal s1");
-    sim.what_if("power s3");
+    sim.what_if("reconnect s1");
+    sim.what_if("power off s3");
     sim.0.seek(Seek::NextStop, u32::MAX);
     assert_eq!(
         sim.outcome_of(&["pause s1"]).text().to_string(),

@@ -167,7 +167,7 @@ impl Fuzzing for Etcd {
         let ms = rng.between(1, 3_000 * world.etcd().app.ttl);
         let (now, repair) = match FUZZ.faults[index] {
             "client pause" => (vec![format!("pause {client}")], format!("resume {client}")),
-            "client isolation" => (vec![format!("isolate {client}")], format!("heal {client}")),
+            "client isolation" => (vec![format!("isolate {client}")], format!("reconnect {client}")),
             _ => {
                 let leader = world.name(raft_view::leader::<Self>(world)?.0);
                 let write = format!("{client} put x 4 --endpoints={leader}:2379");

@@ -27,7 +27,7 @@ fn only_synced_writes_survive_a_power_failure() {
         node.disk.write('a', 1); node.disk.sync(); node.setTimer('later', 20);
     }
     function onTimer(node) { node.disk.write('b', 2); }";
-    let faults = [(50, "crash s1"), (50, "power s2"), (60, "restart s1"), (60, "restart s2")];
+    let faults = [(50, "crash s1"), (50, "power off s2"), (60, "restart s1"), (60, "restart s2")];
     let sim = played(&bare(code, &faults), 100);
     assert_eq!([&printed(&sim, "s1")[1], &printed(&sim, "s2")[1]], ["1 2", "1 undefined"]);
 }

@@ -41,7 +41,7 @@ fn tags(scene: &Scene) -> Vec<&str> {
 
 #[test]
 fn value_shown_as_chosen_after_fsync() {
-    for (command, at_us) in [("", 100_000), ("", 122_500), ("power a2", 124_000)] {
+    for (command, at_us) in [("", 100_000), ("", 122_500), ("power off a2", 124_000)] {
         let scene = adopted_value(command, at_us);
         assert_eq!(highlighted(&scene), [""; 0], "{command} {at_us}");
         assert_eq!(table(&scene).title, "Ballots", "{command} {at_us}");

@@ -1,7 +1,4 @@
 //! Byzantine behaviours as commands, in menus and in scripts.
-//!
-//! Each has a standard command, `byzantine equivocate`, which menus show, and a stored one,
-//! `lie two-stories`, which traces contain. Both parse to the same behaviour.
 
 use pbft::{Behaviour, Config};
 use protocol::{NodeId, NodeSet};
@@ -134,36 +131,29 @@ pub(crate) const BUTTONS: &[Button] = &[
     .first("s", "Stop lying"),
 ];
 
-/// The standard keyword, the stored keyword and the summary of a behaviour.
-const fn names(behaviour: Behaviour) -> (&'static str, &'static str, &'static str) {
+/// The keyword and the summary of a behaviour.
+const fn names(behaviour: Behaviour) -> (&'static str, &'static str) {
     match behaviour {
-        Behaviour::Silent => ("silent", "silent", "stays silent"),
-        Behaviour::Omit(_) => ("omit", "silent-towards", "omits messages"),
-        Behaviour::Delay => ("delay", "slow", "delays messages"),
-        Behaviour::Equivocate(_) => ("equivocate", "two-stories", "equivocates"),
-        Behaviour::Twins => ("twins", "two-copies", "runs as twins"),
-        Behaviour::WrongDigest => ("wrong-digest", "wrong-digest", "sends wrong digests"),
-        Behaviour::WrongSequence => ("wrong-sequence", "wrong-number", "misnumbers requests"),
-        Behaviour::WrongView => ("wrong-view", "wrong-view", "uses the wrong view"),
-        Behaviour::Impersonate => ("impersonate", "wrong-name", "impersonates others"),
-        Behaviour::Replay => ("replay", "old-messages", "replays messages"),
-        Behaviour::InvalidCertificate => {
-            ("invalid-certificate", "thin-certificate", "fakes certificates")
-        }
-        Behaviour::StaleViewChange => {
-            ("stale-view-change", "old-view-change", "hides certificates")
-        }
-        Behaviour::InvalidNewView => ("invalid-new-view", "wrong-new-view", "falsifies NEW-VIEW"),
-        Behaviour::WrongCheckpoint => {
-            ("wrong-checkpoint", "wrong-checkpoint", "corrupts checkpoints")
-        }
-        Behaviour::WrongReply => ("wrong-reply", "wrong-answer", "sends wrong replies"),
-        Behaviour::Censor(_) => ("censor", "censor", "censors requests"),
+        Behaviour::Silent => ("silent", "stays silent"),
+        Behaviour::Omit(_) => ("omit", "omits messages"),
+        Behaviour::Delay => ("delay", "delays messages"),
+        Behaviour::Equivocate(_) => ("equivocate", "equivocates"),
+        Behaviour::Twins => ("twins", "runs as twins"),
+        Behaviour::WrongDigest => ("wrong-digest", "sends wrong digests"),
+        Behaviour::WrongSequence => ("wrong-sequence", "misnumbers requests"),
+        Behaviour::WrongView => ("wrong-view", "uses the wrong view"),
+        Behaviour::Impersonate => ("impersonate", "impersonates others"),
+        Behaviour::Replay => ("replay", "replays messages"),
+        Behaviour::InvalidCertificate => ("invalid-certificate", "fakes certificates"),
+        Behaviour::StaleViewChange => ("stale-view-change", "hides certificates"),
+        Behaviour::InvalidNewView => ("invalid-new-view", "falsifies NEW-VIEW"),
+        Behaviour::WrongCheckpoint => ("wrong-checkpoint", "corrupts checkpoints"),
+        Behaviour::WrongReply => ("wrong-reply", "sends wrong replies"),
+        Behaviour::Censor(_) => ("censor", "censors requests"),
     }
 }
 
-/// Parses the arguments of `byzantine` or `lie`. Returns `None` if they are not valid for this
-/// replica.
+/// Parses the arguments of `byzantine`. Returns `None` if they are not valid for this replica.
 pub(crate) fn parse(
     roster: &Roster,
     config: &Config,
@@ -173,10 +163,7 @@ pub(crate) fn parse(
     let replica = |name: &&str| roster.node(name).filter(|node| config.is_replica(*node));
     let parse_replicas = |names: &[&str]| names.iter().map(replica).collect::<Option<NodeSet>>();
     let (keyword, arguments) = tokens.split_first()?;
-    let behaviour = all().into_iter().find(|it| {
-        let (standard, stored, _) = names(*it);
-        [standard, stored].contains(keyword)
-    })?;
+    let behaviour = all().into_iter().find(|it| names(*it).0 == *keyword)?;
     match (behaviour, arguments) {
         (Behaviour::Omit(_), []) => None,
         (Behaviour::Omit(_), ["half"]) => {
@@ -201,9 +188,9 @@ pub(crate) fn parse(
     }
 }
 
-/// The stored form of a behaviour, which [`parse`] reads back.
-pub(crate) fn stored_command(roster: &Roster, behaviour: Behaviour) -> String {
-    let (_, keyword, _) = names(behaviour);
+/// A behaviour as the arguments of `byzantine`, which [`parse`] reads back.
+pub(crate) fn print(roster: &Roster, behaviour: Behaviour) -> String {
+    let (keyword, _) = names(behaviour);
     let list =
         |nodes: NodeSet| nodes.iter().map(|node| roster.name(node)).collect::<Vec<_>>().join(" ");
     if let Behaviour::Omit(nodes) | Behaviour::Censor(nodes) = behaviour {
@@ -219,12 +206,12 @@ pub(crate) fn stored_command(roster: &Roster, behaviour: Behaviour) -> String {
 
 /// What a replica with this behaviour does, in at most 20 characters: `equivocates`.
 pub(crate) const fn summary(behaviour: Behaviour) -> &'static str {
-    names(behaviour).2
+    names(behaviour).1
 }
 
-/// A behaviour as the value of a trace field: `two stories`.
+/// A behaviour as the value of a trace field: `wrong reply`.
 pub(crate) fn trace_name(behaviour: Behaviour) -> String {
-    let (_, keyword, _) = names(behaviour);
+    let (keyword, _) = names(behaviour);
     let suffix = if matches!(behaviour, Behaviour::Omit(_)) { " some" } else { "" };
     keyword.replace('-', " ") + suffix
 }

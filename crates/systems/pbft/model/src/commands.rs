@@ -44,7 +44,7 @@ impl CommandLine for Pbft {
             Command::Request(operation) => operation.0.to_string(),
             Command::ChangeView => "change-view".to_owned(),
             Command::Byzantine(behaviour) => {
-                format!("lie {}", behaviours::stored_command(&config.roster, *behaviour))
+                format!("byzantine {}", behaviours::print(&config.roster, *behaviour))
             }
             Command::Honest => "honest".to_owned(),
         }
@@ -78,7 +78,7 @@ fn parse_command(config: &Config, node: NodeId, tokens: &[&str]) -> Option<Comma
     match (core.is_replica(node), tokens) {
         (true, ["change-view"]) => Some(Command::ChangeView),
         (true, ["honest"]) => Some(Command::Honest),
-        (true, ["byzantine" | "lie", behaviour @ ..]) => {
+        (true, ["byzantine", behaviour @ ..]) => {
             behaviours::parse(&config.roster, core, node, behaviour).map(Command::Byzantine)
         }
         (true, _) => None,

@@ -25,7 +25,7 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
         ("clients", &["1", "2", "3"]),
         ("checkpoint", &["1", "2", "5", "10"]),
         ("window", &["1", "2"]),
-        ("patience", &["100ms", "200ms", "500ms"]),
+        ("view-change-timeout", &["100ms", "200ms", "500ms"]),
         ("status", &["50ms", "150ms"]),
         ("think", &["50ms", "500ms"]),
         ("timeout", &["200ms", "600ms", "2s"]),

@@ -39,7 +39,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "The distance between the low and the high watermark, in checkpoint intervals (Castro and Liskov §4.3)",
     ),
     SettingSpec::new(
-        "patience",
+        "view-change-timeout",
         "View-change timeout",
         SettingValues::Duration(10_000, 60_000_000),
         "500ms",
@@ -84,7 +84,7 @@ pub(crate) fn build(settings: &Settings) -> (Roster, Rc<Config>) {
         clients: to_u8("clients"),
         checkpoint_interval: settings.number("checkpoint"),
         window: settings.number("checkpoint") * settings.number("window"),
-        request_timeout: us("patience").expect("the setting cannot be off"),
+        request_timeout: us("view-change-timeout").expect("the setting cannot be off"),
         client_timeout: us("timeout").expect("the setting cannot be off"),
         status_interval: us("status").expect("the setting cannot be off"),
         think_time: us("think").map(|min| Span { min, max: Micros(2 * min.0) }),

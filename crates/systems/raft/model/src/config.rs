@@ -232,7 +232,6 @@ mod tests {
             ("colour", "red", "unknown key"),
         ] {
             let error = ClusterConfig::read(&[setting(key, value)]).unwrap_err().to_string();
-            let key = run_format::alias::standard_key(key);
             assert!(error.contains(part) && error.contains(key), "{error}");
         }
         let error =

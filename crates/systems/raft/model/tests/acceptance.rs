@@ -174,7 +174,7 @@ fn wiped_rejoin_reports_broken_assumption() {
         (210, "c1 put x 4 to s1"),
         (800, "wipe s2"),
         (900, "isolate s1"),
-        (900, "heal s3"),
+        (900, "reconnect s3"),
         (910, "return s2"),
         (920, "timeout s3 election"),
         (2_000, "heal"),

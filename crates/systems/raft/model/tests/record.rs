@@ -100,7 +100,7 @@ fn recording_omits_skipped_interventions() {
         [[intervention]]\nat = \"10ms\"\nnth = 1\ndo = \"cut s1 s3\"\n\
         [[intervention]]\nat = \"20ms\"\ndo = \"restart s1\"\n\
         [[intervention]]\nat = \"50ms\"\ndo = \"timeout s1 election\"\n\
-        [[intervention]]\nat = \"65ms\"\ndo = \"power s2\"\n\
+        [[intervention]]\nat = \"65ms\"\ndo = \"power off s2\"\n\
         [[intervention]]\nat = \"65ms\"\nnth = 1\ndo = \"partition s1 | s2 s3\"\n\
         [[intervention]]\nat = \"65ms\"\nnth = 2\ndo = \"restart s2\"\n\
         [[intervention]]\nat = \"65ms\"\nnth = 3\ndo = \"timeout s3 election\"\n";

@@ -1,7 +1,6 @@
 //! Stops are scripted actions at which playback waits. That does not change the run.
 //!
-//! The scenarios use the keys `say` (caption), `ask` (question) and `beat`
-//! (stop).
+//! The scenarios use the keys `say` (caption), `ask` (question) and `pause`.
 
 use playback::{NextStop, OpensAt, Seek, Simulation, StopReason};
 use run_format::{Expect, SavedRun, file};
@@ -19,7 +18,7 @@ until = "3s"
 [[action]]
 at = "50ms"
 say = "Nobody leads."
-beat = true
+pause = true
 
 [[action]]
 when = "committed 3"
@@ -33,12 +32,12 @@ say = "The leader crashes."
 [[action]]
 when = "leader elected"
 say = "A new leader."
-beat = true
+pause = true
 
 [[action]]
 when = "committed 6"
 do = "restart crashed"
-beat = true
+pause = true
 "#;
 
 fn scenario() -> SavedRun {
@@ -246,7 +245,7 @@ fn open_errors_have_locations() {
     assert_eq!(location(settings).as_deref(), Some("value of setting 2"));
     let actions = "[[action]]\nat = \"1s\"\ndo = \"heal\"\n[[action]]\nwhen = \"x\"\ndo = \"heal\"";
     assert_eq!(location(actions).as_deref(), Some("condition of action 2"));
-    assert_eq!(location("expect = \"breaks Peace\"").as_deref(), Some("expect"));
+    assert_eq!(location("expect = \"violates Peace\"").as_deref(), Some("expect"));
     assert_eq!(location("seed = 7"), None);
 }
 
@@ -254,9 +253,9 @@ fn open_errors_have_locations() {
 fn immediate_trigger_follows_previous_action() {
     let text = "system = \"raft\"\nuntil = \"1s\"\n\
         [[action]]\nat = \"123456us\"\nask = \"Who?\"\n\
-        [[action]]\nwhen = \"at once\"\ndo = \"crash s2\"\n\
+        [[action]]\nwhen = \"immediately\"\ndo = \"crash s2\"\n\
         [[action]]\nwhen = \"leader elected\"\ndo = \"crash s3\"\n\
-        [[action]]\nwhen = \"at once\"\nsay = \"Two are down.\"\nbeat = true\n";
+        [[action]]\nwhen = \"immediately\"\nsay = \"Two are down.\"\npause = true\n";
     let mut sim = open(&file::read(text).expect("the file is valid"));
     assert_eq!(play(&mut sim, 1_000_000), StopReason::ScriptedStop);
     assert_eq!(frame_of(&mut sim).script[1].state, ActionStatus::Pending, "the question is first");

@@ -48,7 +48,7 @@ fn extend_resets_ttl_or_reports_loss() {
 
 #[test]
 fn renewal_limit_frees_orphaned_lock() {
-    let mut sim = TestRun::new("watchdog=on max-renewals=2 flaw=orphan-watchdog");
+    let mut sim = TestRun::new("watchdog=on max-renewals=2 bug=orphan-watchdog");
     assert_eq!(sim.inject("c2 acquire; c2 interrupt").wait(20_000).cli("GET lock"), "(nil)");
     assert_eq!((sim.logged("c2 extends"), sim.frame().violation), (2, None));
 }

@@ -24,7 +24,7 @@ fn promotes_replica_with_highest_offset() {
     let roles = ["s1", "s2", "s3"].map(|name| sim.actor(name).role);
     assert_eq!(roles, ["Replica of s3", "Replica of s3", "Master"]);
     assert_eq!(sim.cli("-h s2 GET a"), "\"1\"");
-    sim.inject("power s3; restart s3; c2 acquire").wait(2_000);
+    sim.inject("power off s3; restart s3; c2 acquire").wait(2_000);
     assert_eq!(sim.actor("s3").headline, "lock = c2");
 }
 
@@ -45,5 +45,5 @@ fn promotion_reply_waits_for_fsync() {
     let mut sim = TestRun::new("deployment=sentinel persistence=off");
     assert_eq!(sim.inject("fsync s2 constant 1s").cli("-h s2 REPLICAOF NO ONE"), "");
     assert_eq!(sim.wait(1_000).output(), "OK");
-    assert_eq!(sim.inject("power s2; restart s2").actor("s2").role, "Master");
+    assert_eq!(sim.inject("power off s2; restart s2").actor("s2").role, "Master");
 }

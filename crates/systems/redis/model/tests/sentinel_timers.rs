@@ -33,7 +33,7 @@ fn old_master_writable_for_ten_seconds() {
     for (fault, repair) in [
         ("pause s1", "resume s1"),
         ("clog s1", "unclog s1"),
-        ("isolate s1", "heal s1"),
+        ("isolate s1", "reconnect s1"),
         ("crash s1", "restart s1"),
     ] {
         for mut sim in seeded("servers=2") {

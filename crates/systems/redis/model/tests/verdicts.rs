@@ -45,7 +45,7 @@ fn tolerates_constant_clock_offset() {
 
 #[test]
 fn earlier_fault_does_not_mask_bug() {
-    let mut sim = TestRun::new("persistence=off restart-delay=11s flaw=no-restart-delay");
+    let mut sim = TestRun::new("persistence=off restart-delay=11s bug=no-restart-delay");
     sim.inject("c1 acquire; jump s1 1min; c2 acquire");
     assert!(broken_assumption(&mut sim).is_some());
     sim.inject("c1 release; crash s1; restart s1; c1 acquire");
@@ -92,7 +92,7 @@ fn exclusion_violation_names_fault() {
         ("", "c1 PEXPIRE lock 1", "c1 changed the key"),
         (
             "persistence=always",
-            "fsync s1 constant 1s; c1 extend; power s1; fsync s1 normal; restart s1; jump s1 1min",
+            "fsync s1 constant 1s; c1 extend; power off s1; fsync s1 normal; restart s1; jump s1 1min",
             "s1's clock jumped",
         ),
         ("persistence=always", "wipe s1; return s1", "s1 lost a write"),
@@ -100,7 +100,7 @@ fn exclusion_violation_names_fault() {
         ("expiry-clock=monotonic", "jump s1 1min; timeout s1 expiry", "s1 freed the lock"),
         (
             "deployment=redlock servers=3",
-            "jump s1 1min; crash s1; power s2; restart s2; power s3; restart s3",
+            "jump s1 1min; crash s1; power off s2; restart s2; power off s3; restart s3",
             "s2 lost a write",
         ),
         ("deployment=sentinel", "skew s2 1min; crash s1", "s2's clock was ahead"),

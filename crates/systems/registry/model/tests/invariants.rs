@@ -13,7 +13,7 @@ fn violations(settings: &str, script: &[(&str, u64)]) -> Vec<String> {
 
 /// Asserts that the script violates `invariant` with the bug, and nothing unexpected without it.
 fn assert_detects(bug: &str, invariant: &str, settings: &str, script: &[(&str, u64)]) {
-    let with = violations(&format!("{settings} flaw={bug}"), script);
+    let with = violations(&format!("{settings} bug={bug}"), script);
     assert!(with.contains(&format!("{invariant}: bug")), "{bug}, {settings}: {with:?}");
     let without = violations(settings, script);
     assert!(!without.iter().any(|it| it.ends_with(": bug")), "{settings}: {without:?}");

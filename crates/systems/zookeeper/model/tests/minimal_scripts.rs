@@ -53,7 +53,7 @@ const SCRIPTS: &[Case] = &[
             (230, "isolate s3"),
             // The others elect s2, which should make s3 truncate the third session. s3 keeps it,
             // and delivers it at the index of the first transaction of epoch 2.
-            (400, "heal s3"),
+            (400, "reconnect s3"),
         ],
     },
     Case {

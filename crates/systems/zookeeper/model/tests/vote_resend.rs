@@ -11,7 +11,7 @@ use crate::support::saved_run;
 #[test]
 fn jitter_breaks_resend_lockstep() {
     let script =
-        [(500, "cut s1 > s3"), (500, "cut s2 > s3"), (500, "cut s1 s2"), (20_000, "heal s1 s2")];
+        [(500, "cut s1 > s3"), (500, "cut s2 > s3"), (500, "cut s1 s2"), (20_000, "reconnect s1 s2")];
     let mut run = saved_run(&[], &script);
     // All messages take equally long, and all resend timers have the same maximum.
     run.network.delay = Delay::Constant { us: 2_000 };

@@ -239,7 +239,7 @@ fn own_deck_with_code_keeps_its_stop_through_consent() {
 [slide.run]
 system = "javascript"
 program.file = [{ text = "let mine;" }]
-action = [{ at = "1ms", say = "One", beat = true }, { at = "2ms", say = "Two", beat = true }]
+action = [{ at = "1ms", say = "One", pause = true }, { at = "2ms", say = "Two", pause = true }]
 "#;
     let mut page = open(DECK);
     let rng = &mut Rng::new(1);

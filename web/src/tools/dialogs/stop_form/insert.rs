@@ -2,7 +2,6 @@
 
 use catalog::decks::{seek_action, seek_time};
 use playback::{OpensAt, Seek};
-use run_format::alias::stored_condition;
 use run_format::check::{clean_text, validate};
 use run_format::solution::{answer_points, last_question, reveal_point};
 use run_format::{Action, Authorship, SavedRun, Solution, Trigger, normalize};
@@ -124,7 +123,7 @@ fn scripted_stops(pause: &NewStop, at_us: u64) -> Result<Vec<Action>, String> {
         }
         [true, false] if !goal.is_empty() && solution.choices.is_empty() => {
             let task = format!("{TASK}{}", question.strip_prefix(TASK).unwrap_or(&question));
-            let trigger = Trigger::When(stored_condition(&goal).to_owned());
+            let trigger = Trigger::When(goal);
             Ok(vec![asked(task, solution), captioned(trigger, "The goal is reached.")])
         }
         [true, false] if !goal.is_empty() => Err("A task has no choices. Remove them".to_owned()),

@@ -1,7 +1,6 @@
 //! The candidates for a cause: what each is called, and what its removal changes in a run.
 
 use protocol::NodeId;
-use run_format::alias::standard_key;
 use run_format::{Intervention, SavedRun};
 use sim::delay::Delay;
 use sim::{Choice, Fault, PacketId, Sentence, World, sentence};
@@ -121,7 +120,7 @@ pub(super) fn of_settings(saved: &SavedRun, config: &Config) -> Vec<Candidate> {
         (default.effective != form.effective).then(|| {
             let (value, default) = (value_label(form), value_label(&default));
             let text = format!("{}: {value}, instead of {default}.", form.label);
-            let name = format!("{} = {}", standard_key(&form.key), form.value);
+            let name = format!("{} = {}", form.key, form.value);
             Candidate::setting(
                 CauseKind::Setting,
                 text,

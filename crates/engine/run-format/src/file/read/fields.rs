@@ -9,6 +9,7 @@ use super::{FileError, invalid};
 use crate::check::clean_text;
 use crate::duration::parse_us;
 use crate::given::Notation;
+use crate::old_words;
 
 /// One table of a TOML file. Names match in any letter case, and an absent field is `None`.
 #[derive(Debug)]
@@ -36,7 +37,7 @@ impl<'t> Fields<'t> {
         keys.sort_unstable_by_key(|key| key.span().start);
         for key in keys {
             let line = || line_at(self.text, key.span().start);
-            let name = names.iter().find(|name| name.eq_ignore_ascii_case(key.get_ref()));
+            let name = names.iter().find(|name| is_named(key.get_ref(), name));
             let input = abbreviate(key.get_ref());
             let name = name.ok_or_else(|| {
                 let keys = Notation::ALL.map(Notation::key);
@@ -49,7 +50,11 @@ impl<'t> Fields<'t> {
                     crate::closest_match(&input, names.iter().copied()).unwrap_or_default();
                 invalid(line(), format!("unknown field `{input}`; did you mean `{closest}`?"))
             })?;
-            if seen.contains(name) {
+            // Format 1 allows the system under both of its names, if they agree.
+            let value = |key: &str| self.table.get(key).and_then(|it| it.get_ref().as_str());
+            let is_repeated_system = *name == "system"
+                && value("system").zip(value("lab")).is_some_and(|(a, b)| a.eq_ignore_ascii_case(b));
+            if seen.contains(name) && !is_repeated_system {
                 return Err(invalid(line(), format!("duplicate field `{input}`; remove one")));
             }
             seen.push(name);
@@ -60,6 +65,11 @@ impl<'t> Fields<'t> {
     /// Whether the table has this field.
     pub fn has(&self, name: &str) -> bool {
         self.entry(name).is_some()
+    }
+
+    /// Whether the table has this field under the name that earlier releases wrote.
+    pub(super) fn has_old_name(&self, name: &str) -> bool {
+        self.in_order().iter().any(|(key, _)| is_named(key, name) && !key.eq_ignore_ascii_case(name))
     }
 
     pub(crate) fn in_order(&self) -> Vec<(&'t str, &'t DeValue<'t>)> {
@@ -184,7 +194,7 @@ impl<'t> Fields<'t> {
 
     /// The error for a file of format `n`.
     pub fn unsupported_format(&self, name: &str, n: u64) -> FileError {
-        self.error(name, format!("unsupported format {n}; this version of Synod reads format 1"))
+        self.error(name, format!("unsupported format {n}; it needs a newer version of Synod"))
     }
 
     /// An error at the line of a field.
@@ -235,8 +245,12 @@ impl<'t> Fields<'t> {
     ) -> Option<(&'t toml::Spanned<DeString<'t>>, &'t toml::Spanned<DeValue<'t>>)> {
         let exact = self.table.get_key_value(name);
         exact
-            .or_else(|| self.table.iter().find(|(key, _)| name.eq_ignore_ascii_case(key.get_ref())))
+            .or_else(|| self.table.iter().find(|(key, _)| is_named(key.get_ref(), name)))
     }
+}
+
+fn is_named(key: &str, name: &str) -> bool {
+    name.eq_ignore_ascii_case(key) || name == old_words::field(key)
 }
 
 fn to_u64(number: &DeInteger<'_>) -> Option<u64> {

@@ -6,8 +6,8 @@ use super::*;
 use crate::file::write;
 use crate::{Network, normalize};
 
-const SCENARIO: &str = r#"format = 1
-lab = "raft"
+const SCENARIO: &str = r#"format = 2
+system = "raft"
 title = "Leader crash"
 about = "Watch who wins the next term."
 questions = [
@@ -15,7 +15,7 @@ questions = [
     "Why?",
 ]
 source = "Raft 5.2"
-expect = "breaks Election Safety"
+expect = "violates Election Safety"
 seed = 7
 clock = "runs"
 until = "6s"
@@ -45,14 +45,14 @@ do = "restart s1"
 at = "2.5s"
 say = "Only a caption."
 ask = "What next?"
-beat = true
+pause = true
 
 [[intervention]]
 at = "2.5s"
 nth = 0
 do = "crash s1"
 
-[[landmark]]
+[[digest]]
 before = 0
 digest = "00ff"
 
@@ -113,7 +113,7 @@ fn writer_escapes_special_characters() {
 
 #[test]
 fn absent_fields_take_defaults() {
-    assert_eq!(read("lab = 'raft'"), Ok(SavedRun::new("raft")));
+    assert_eq!(read("system = 'raft'"), Ok(SavedRun::new("raft")));
 }
 
 #[test]
@@ -121,7 +121,7 @@ fn accepts_system_key_and_its_legacy_alias() {
     for text in ["system = 'raft'", "lab = 'raft'", "system = 'raft'\nlab = 'Raft'"] {
         assert!(!crate::is_link(&format!("{text}\n# s=1.AAAA")), "{text}");
         let run = read(text).unwrap();
-        assert!(write(&run).starts_with("format = 1\nlab = \"raft\"\n"), "{text}");
+        assert!(write(&run).starts_with("format = 2\nsystem = \"raft\"\n"), "{text}");
     }
     let comparison = read_second("system = 'raft'\nwith.system = 'pbft'");
     assert_eq!(comparison, Ok(Some(SavedRun::new("pbft"))));
@@ -137,10 +137,10 @@ fn accepts_alternative_toml_syntax() {
         ("seed = 0\n[config]\nservers = -12", 0, "-12"),
         ("seed = 0\n[config]\nservers = false", 0, "false"),
     ] {
-        let run = read(&format!("lab = \"raft\"\n{text}\n")).unwrap();
+        let run = read(&format!("system = \"raft\"\n{text}\n")).unwrap();
         assert_eq!((run.seed, &*run.config[0].value), (seed, servers), "{text}");
     }
-    let run = read("lab = \"raft\"\nclock = \"stopped\"\ntitle = '''\n a\n  b'''").unwrap();
+    let run = read("system = \"raft\"\nclock = \"stopped\"\ntitle = '''\n a\n  b'''").unwrap();
     assert_eq!((run.clock, &*run.title), (ClockMode::Stopped, "a b"));
 }
 
@@ -154,9 +154,9 @@ fn repairs_mangled_files() {
         clean.replace('\n', "\r\n"),
         clean.replace('\n', "\r"),
         clean.replace(" = ", "\u{a0}=\u{a0}"),
-        clean.replace("format = 1", "format = \"1\""),
-        clean.replace("beat = true", "Beat = True"),
-        clean.replace("lab = \"raft\"", "Lab = \"Raft\"").replace("seed", "Seed"),
+        clean.replace("format = 2", "format = \"2\""),
+        clean.replace("pause = true", "Beat = True"),
+        clean.replace("system = \"raft\"", "Lab = \"Raft\"").replace("seed", "Seed"),
         clean.replace("crash leader", "Crash leader").replace("leader elected", "Leader elected"),
         clean.replace("[[action]]", "[[Action]]").replace("\"runs\"", "\"Runs\""),
         clean.replace("uniform 1ms 2ms", "Uniform 1 ms, 2 ms").replace("6s", "6 seconds"),
@@ -166,13 +166,13 @@ fn repairs_mangled_files() {
     ] {
         assert_eq!(read(&text).map(|run| normalize::run(&run)), Ok(scenario()), "{text}");
     }
-    let nested = "lab = „raft“\ntitle = “He said “no””\n";
+    let nested = "system = „raft“\ntitle = “He said “no””\n";
     assert_eq!(read(nested).unwrap().title, "He said “no”");
 }
 
-/// The error message for a file that starts with a line `lab = "raft"`.
+/// The error message for a file that starts with a line `system = "raft"`.
 fn error_message(rest: &str) -> String {
-    read(&format!("lab = \"raft\"\n{rest}")).expect_err(rest).to_string()
+    read(&format!("system = \"raft\"\n{rest}")).expect_err(rest).to_string()
 }
 
 #[test]
@@ -183,15 +183,15 @@ fn field_errors_have_line_numbers() {
             "Line 2: unknown field `state`; to start from a state, put `logs` or `accepted` in `[config]`",
         ),
         ("Titel = 1", "Line 2: unknown field `Titel`; did you mean `title`?"),
-        ("\nseed = 1\nlap = 1\n[zzz]\na = 1", "Line 4: unknown field `lap`; did you mean `lab`?"),
+        ("\nseed = 1\nsed = 1\n[zzz]\na = 1", "Line 4: unknown field `sed`; did you mean `seed`?"),
         ("[network]\nlost = 1", "Line 3: unknown field `lost`; did you mean `loss`?"),
         (
             "[[action]]\nat = \"1s\"\ndo = \"x\"\n[[action]]\npaused = 1",
             "Line 6: unknown field `paused`; did you mean `pause`?",
         ),
         (
-            "system = 'pbft'",
-            "Line 1: `lab` is an older name of `system`; remove it or make both equal",
+            "lab = 'pbft'",
+            "Line 2: duplicate field `lab`; remove one",
         ),
         ("title = 1", "Line 2: `title` must be a quoted string"),
         ("seed = -1", "Line 2: `seed` must be a non-negative whole number"),
@@ -203,7 +203,7 @@ fn field_errors_have_line_numbers() {
             "expect = \"breaks\"",
             "Line 2: `expect` must be \"holds\", or \"violates\" followed by the name of an invariant",
         ),
-        ("[[action]]\nat = \"1s\"\nbeat = 1", "Line 4: `beat` must be true or false"),
+        ("[[action]]\nat = \"1s\"\npause = 1", "Line 4: `pause` must be true or false"),
         ("clock = \"fast\"", "Line 2: `clock` must be \"runs\" or \"stopped\""),
         ("until = \"0s\"", "Line 2: `until` must be greater than 0s"),
         ("seed = 1\nSeed = 2", "Line 3: duplicate field `Seed`; remove one"),
@@ -232,8 +232,8 @@ fn field_errors_have_line_numbers() {
             "Line 4: `digest` must be four hexadecimal digits in quotes",
         ),
         (
-            "format = 2\nwhat = 1",
-            "Line 2: unsupported format 2; this version of Synod reads format 1",
+            "format = 3\nwhat = 1",
+            "Line 2: unsupported format 3; it needs a newer version of Synod",
         ),
     ] {
         assert_eq!(error_message(rest), expected, "{rest}");
@@ -274,7 +274,7 @@ fn validation_errors_have_line_numbers() {
             "[[action]]\nat = \"1s\"\ndo = \"x\"\nask = \"y\"",
             "Line 5: question of action 1: cannot be combined with `do`; move `do` to the next action",
         ),
-        ("[[action]]\nat = \"1s\"\nbeat = true", "Line 2: action 1: must not be empty"),
+        ("[[action]]\nat = \"1s\"\npause = true", "Line 2: action 1: must not be empty"),
         (
             "[network]\nloss = 1001",
             "Line 3: network loss: must be at most 1000 (per 1000 messages)",
@@ -288,8 +288,8 @@ fn validation_errors_have_line_numbers() {
             "Line 3: time of action 1: must be at most 24 hours",
         ),
         (
-            "[[intervention]]\nat = \"1s\"\ndo = \"x\"\n[[landmark]]\nbefore = 1\ndigest = \"0\"",
-            "Line 6: landmark 1: refers to an intervention that does not exist",
+            "[[intervention]]\nat = \"1s\"\ndo = \"x\"\n[[digest]]\nbefore = 1\ndigest = \"0\"",
+            "Line 6: digest 1: refers to an intervention that does not exist",
         ),
         ("fsync = \"constant 61s\"", "Line 2: enter a delay of at most 1min"),
     ] {
@@ -297,7 +297,7 @@ fn validation_errors_have_line_numbers() {
     }
     let many = "[[action]]\nat = \"1s\"\ndo = \"x\"\n".repeat(1_001);
     assert_eq!(error_message(&many), "Line 2: actions: 1001 entries; the maximum is 1000");
-    let title = format!("lab = \"raft\"\ntitle = \"{}\"", "é".repeat(81));
+    let title = format!("system = \"raft\"\ntitle = \"{}\"", "é".repeat(81));
     assert_eq!(read(&title), Err(invalid(2, "title: has 81 characters; enter at most 80")));
 }
 

@@ -14,7 +14,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
         target: Option<NodeId>,
     ) -> Option<FaultWithRepair> {
         let node = target.or_else(|| self.candidate())?;
-        let mut fault = self.node_fault(["power", "restart"], node)?;
+        let mut fault = self.node_fault(["power off", "restart"], node)?;
         let campaign_us = fault.later[0].0 + self.rng.below(4 * self.rates.hop_us);
         fault.later.push((campaign_us, S::campaign(self.world, node)));
         Some(fault)
@@ -68,7 +68,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
             fault.later.push((2 * election.min.0, format!("drift {name} normal")));
             if server != leader {
                 fault.now.push(format!("cut {leader_name} {name}"));
-                fault.later.push((2 * election.min.0, format!("heal {leader_name} {name}")));
+                fault.later.push((2 * election.min.0, format!("reconnect {leader_name} {name}")));
             }
         }
         // In simulated time, the others may vote after 10/11 of the shortest timeout since they
@@ -101,7 +101,7 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
 
     pub(super) fn slow(&mut self, node: NodeId) -> Option<FaultWithRepair> {
         let (name, factor) = (self.world.name(node), self.rng.between(2, 60));
-        self.temporary(format!("slow {name} {factor}"), format!("normal {name}"))
+        self.temporary(format!("slow {name} {factor}"), format!("speed up {name}"))
     }
 
     /// Runs this command on a node with this value, and with `normal` a while later.
@@ -122,7 +122,7 @@ pub(in crate::fuzz) fn heal<S: Fuzzable>(
         for (is_faulty, repair) in [
             (host.paused, format!("resume {name}")),
             (host.can_restart(), format!("restart {name}")),
-            (active.slow_nodes.contains(node), format!("normal {name}")),
+            (active.slow_nodes.contains(node), format!("speed up {name}")),
             (active.slow_disks.contains(node), format!("fsync {name} normal")),
             (active.disk_stalls.contains(node), format!("stall {name} normal")),
             (active.slow_cpus.contains(node), format!("cpu {name} normal")),

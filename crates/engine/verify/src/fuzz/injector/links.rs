@@ -62,13 +62,13 @@ impl<S: Fuzzable> FaultInjector<'_, S> {
     /// or both.
     pub(super) fn cut(&mut self, node: NodeId, separator: &str) -> Option<FaultWithRepair> {
         let (name, other) = (self.world.name(node), self.world.name(self.other_server(node)?));
-        self.temporary(format!("cut {name}{separator}{other}"), format!("heal {name} {other}"))
+        self.temporary(format!("cut {name}{separator}{other}"), format!("reconnect {name} {other}"))
     }
 
     pub(super) fn flap(&mut self, node: NodeId) -> Option<FaultWithRepair> {
         let target = self.target(node)?;
         let [off, on] = [0, 1].map(|_| 10 + self.rng.log_uniform(1, 9));
-        self.temporary(format!("flap {target} off {off}ms on {on}ms"), format!("heal {target}"))
+        self.temporary(format!("flap {target} off {off}ms on {on}ms"), format!("reconnect {target}"))
     }
 
     pub(super) fn clog(&mut self, node: NodeId) -> Option<FaultWithRepair> {

@@ -21,7 +21,7 @@ fn fencing_protects_storage_from_paused_holder() {
 fn skipped_key_check_admits_second_holder() {
     for (settings, expected) in [
         ("", &[][..]),
-        ("flaw=no-recheck", &[("Lock Ownership", false), ("Mutual Exclusion", false)]),
+        ("bug=no-recheck", &[("Lock Ownership", false), ("Mutual Exclusion", false)]),
     ] {
         let mut test = TestCluster::new(settings);
         test.act("c1 acquire; c2 acquire; c3 lease revoke 4; c3 acquire; c1 release");

@@ -53,7 +53,7 @@ fn renewal_clears_checkpoint() {
 #[test]
 fn deposed_leader_revokes_only_with_bug() {
     for (settings, violations) in
-        [("", &[][..]), ("flaw=deposed-revokes", &[("Lease Duration", false)])]
+        [("", &[][..]), ("bug=deposed-revokes", &[("Lease Duration", false)])]
     {
         let mut test = with_lease(settings, 5);
         test.act("c2 lease keep-alive 2; fsync s1 constant 10s; c1 put b 1; fsync s1 normal");

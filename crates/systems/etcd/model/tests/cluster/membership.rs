@@ -44,7 +44,7 @@ fn rejects_member_add_without_leader() {
 #[test]
 fn member_add_waits_five_seconds_after_repair() {
     for (fault, repair) in
-        [("crash s3", "restart s3"), ("pause s3", "resume s3"), ("isolate s3", "heal s3")]
+        [("crash s3", "restart s3"), ("pause s3", "resume s3"), ("isolate s3", "reconnect s3")]
     {
         for member in ["s1", "s2", "s3"] {
             let (mut test, add) = (stable("spare=1"), format!("{ADD} --endpoints={member}"));

@@ -34,7 +34,7 @@ fn require_leader_watch_leaves_isolated_member() {
 fn compacted_snapshot_cancels_watch() {
     let mut test = TestCluster::new("snapshot-count=2");
     test.act("c3 watch k; cut s3 s1; c1 put k 1; c1 put k 2; c1 put k 3; c1 compaction 4");
-    test.act("c1 put k 4; heal s3 s1").wait(300);
+    test.act("c1 put k 4; reconnect s3 s1").wait(300);
     assert_eq!(test.watch_responses().last(), Some(&WatchResponse::Compacted(4)));
     assert_eq!((revisions(&test), test.violations()), (vec![], vec![]));
 }

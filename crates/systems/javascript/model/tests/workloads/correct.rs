@@ -7,11 +7,11 @@ use super::Case;
 
 /// Faults, each with its repair.
 const FAULTS: [(&str, &str); 12] = [
-    ("power SERVER", "restart SERVER"),
+    ("power off SERVER", "restart SERVER"),
     ("crash SERVER", "restart SERVER"),
     ("crash c1", "restart c1"),
     ("pause SERVER", "resume SERVER"),
-    ("isolate SERVER", "heal SERVER"),
+    ("isolate SERVER", "reconnect SERVER"),
     ("partition SERVER c1", "heal partition"),
     ("clog SERVER", "unclog SERVER"),
     ("loss 300", "loss 0"),

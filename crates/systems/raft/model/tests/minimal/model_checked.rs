@@ -18,7 +18,7 @@ pub(crate) const FAST: &[(&str, &str, Steps)] = &[
         &[&[
             "timeout s1 election",
             "deliver s1>s2#1",
-            "power s2",
+            "power off s2",
             "restart s2",
             "timeout s2 election",
         ]],
@@ -123,7 +123,7 @@ pub(crate) const SLOW: &[(&str, &str, Steps)] = &[
             &["deliver s1>s2#2", "sync s2"],
             // s1 loses the entry, leads term 2, and counts the old reply for its new entry.
             &[
-                "power s1",
+                "power off s1",
                 "restart s1",
                 "timeout s1 election",
                 "sync s1",

@@ -141,7 +141,7 @@ pub(crate) const SCRIPTS: &[Script] = &[
                 "deliver s1>s3#1",
                 "sync s3",
                 "deliver s3>s1#1",
-                "power s1",
+                "power off s1",
                 "restart s1",
                 "deliver s1>s3#2",
             ],
@@ -259,7 +259,7 @@ pub(crate) const SCRIPTS: &[Script] = &[
             ],
             // The request is applied, but the snapshot after it is lost. After the restart it is
             // applied again, to the state of the first snapshot.
-            &["power s1", "restart s1", "timeout s1 election", "sync s1", "sync s1"],
+            &["power off s1", "restart s1", "timeout s1 election", "sync s1", "sync s1"],
         ],
     },
 ];

@@ -39,7 +39,7 @@ const SCRIPTS: &[StallScript] = &[
             (1_540, "isolate s4"),
             (1_540, "member promote s4"),
             (3_000, "crash leader"),
-            (3_100, "heal s4"),
+            (3_100, "reconnect s4"),
         ],
     },
 ];
