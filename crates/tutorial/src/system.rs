@@ -36,6 +36,8 @@ pub(crate) const SPEC: Spec = Spec {
     ],
     message_kinds: &["prepare", "vote", "decision", "ack"],
     sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: &[] },
+    playground: Some(&PLAYGROUND),
+    fuzzing: Some(&TwoPhaseCommit),
     ..Spec::new("2pc", "Two-phase commit")
 };
 
@@ -95,10 +97,6 @@ const PLAYGROUND: Playground = Playground {
 };
 
 impl Description for TwoPhaseCommit {
-    fn playground(&self) -> Option<&'static Playground> {
-        Some(&PLAYGROUND)
-    }
-
     fn spec(&self) -> &'static Spec {
         &SPEC
     }
@@ -126,10 +124,6 @@ impl Description for TwoPhaseCommit {
             Msg::Decision(..) => "decision",
             Msg::Ack(_) => "ack",
         }
-    }
-
-    fn fuzzing(&self) -> Option<&dyn Fuzzing> {
-        Some(self)
     }
 }
 
@@ -162,7 +156,7 @@ impl Presentation for TwoPhaseCommit {
         MessageView { letter, kind, tone: Tone::Plain, label: tag.to_string(), tag }
     }
 
-    fn note(&self, _: &Config, note: &Note) -> NoteData {
+    fn note(&self, _: &World<Cluster>, _: NodeId, note: &Note) -> NoteData {
         let txn: Txn = *note.get();
         NoteData::new(phase(txn).0, data! { id: txn.id })
     }

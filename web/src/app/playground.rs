@@ -27,7 +27,7 @@ impl App {
         let row = html! {
             <Row
                 {playground}
-                given_noun={pane.run.system.system.given_state().map(|given| given.noun)}
+                given_noun={pane.run.system.system.spec().given_state.map(|given| given.noun)}
                 sizes={sizes::of(pane, autopilot.wanted_members)}
                 settings={pane.data.settings.clone()}
                 network={pane.run.simulation.faults().network()}

@@ -115,7 +115,7 @@ impl Options {
         let (default_run, defaults) = (checker.defaults)(bug.map(|bug| bug.name));
         let mut run = start.unwrap_or(default_run);
         // A given state sets the size, in place of the default check.
-        if let Some(given) = entry.system.given_state()
+        if let Some(given) = entry.system.spec().given_state
             && self.settings.iter().any(|setting| setting.key == given.key())
         {
             run.config.retain(|setting| setting.key != "servers");

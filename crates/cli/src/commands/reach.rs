@@ -31,7 +31,7 @@ pub(crate) fn reach(options: &Options, out: &mut dyn Write) -> Result<u8, Failur
     let saved = source::open_given_state(&options.run)?;
     let system = catalog::require_system(&saved.system).map_err(Failure::Input)?.system;
     let verdict = Verdict::of(system, &saved).map_err(|error| Failure::Input(error.to_string()))?;
-    let (Some(verdict), Some(given)) = (verdict, system.given_state()) else {
+    let (Some(verdict), Some(given)) = (verdict, system.spec().given_state) else {
         let message = "This run has no given state. Set `logs` for Raft, or `accepted` for Paxos";
         return Err(Failure::Input(message.to_owned()));
     };

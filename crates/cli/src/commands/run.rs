@@ -297,7 +297,8 @@ fn impossible_state(entry: &SystemEntry, saved: &SavedRun) -> Option<Warning> {
     let Ok(Some(verdict @ Verdict::Impossible(_))) = Verdict::of(entry.system, saved) else {
         return None;
     };
-    let message = format!("{} {}", verdict.headline(entry.system.given_state()?), verdict.detail());
+    let message =
+        format!("{} {}", verdict.headline(entry.system.spec().given_state?), verdict.detail());
     Some(Warning { kind: WarningKind::ImpossibleState, message })
 }
 

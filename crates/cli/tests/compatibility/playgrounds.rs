@@ -67,7 +67,7 @@ fn experiments_keep_their_ids() {
         for id in fixture["ids"].as_array().unwrap().iter().filter_map(Value::as_str) {
             let link = Link::parse(&format!("#play={system}&try={id}"));
             let LinkContent::Playground(name, Some(linked)) = link.content else { panic!("{id}") };
-            let playground = catalog::find(&name).unwrap().system.playground().unwrap();
+            let playground = catalog::find(&name).unwrap().system.spec().playground.unwrap();
             let mut experiments = playground.experiments.iter();
             assert!(experiments.any(|experiment| experiment.id == linked), "{system}: {id}");
         }

@@ -99,7 +99,7 @@ impl Simulation {
     }
 
     pub(crate) fn runs_program(&self) -> bool {
-        self.timeline.playhead().world().config().system.runs_program()
+        self.timeline.playhead().world().config().system.spec().program.is_some()
     }
 
     /// Short for [`Timeline::position`].
@@ -214,7 +214,7 @@ impl Simulation {
     /// The playground of the system, if this is a free run.
     pub fn playground(&self) -> Option<&'static system_api::Playground> {
         let system = self.timeline.playhead().world().config().system;
-        system.playground().filter(|_| self.meaning == Meaning::Free)
+        system.spec().playground.filter(|_| self.meaning == Meaning::Free)
     }
 
     /// What [`Self::plan_consequences`] has found.
@@ -547,6 +547,7 @@ impl Simulation {
             cue.label_heartbeats(&mut scene);
         }
         scene.spotlight = captions.spotlight(cue.as_ref(), &scene);
+        let program = config.system.spec().program;
         Frame {
             scene,
             position: timeline.position(),
@@ -567,8 +568,10 @@ impl Simulation {
             divergence: timeline.divergence().map(str::to_owned),
             can_undo: !timeline.script().interventions.is_empty(),
             can_redo: timeline.can_redo(),
-            source: config.system.current_source(run.observed()),
-            running_lines: config.system.running_lines(run.observed()),
+            source: program.and_then(|program| (program.current_source)(run.observed())),
+            running_lines: program
+                .map(|program| (program.running_lines)(run.observed()))
+                .unwrap_or_default(),
         }
     }
 

@@ -63,6 +63,8 @@ const SPEC: Spec = Spec {
     message_kinds: &["none"],
     role_aliases: &[RoleAlias { name: "holder", find: |_| Some(NodeId(2)) }],
     sentences: Sentences { files: &["done\troutine\tis done.\t"], bug_notes: &[] },
+    command_line: Some(&Echo),
+    fuzzing: Some(&Echo),
     ..Spec::new("echo", "Echo")
 };
 
@@ -115,14 +117,6 @@ impl Description for Echo {
     ) {
         totals[0] += outputs::<Text>(events).count() as u64;
     }
-
-    fn command_line(&self) -> Option<&dyn CommandLine> {
-        Some(self)
-    }
-
-    fn fuzzing(&self) -> Option<&dyn Fuzzing> {
-        Some(self)
-    }
 }
 
 impl Presentation for Echo {
@@ -130,7 +124,7 @@ impl Presentation for Echo {
         unreachable!("it sends no messages")
     }
 
-    fn note(&self, _: &Config, _: &Note) -> NoteData {
+    fn note(&self, _: &World<Cluster>, _: NodeId, _: &Note) -> NoteData {
         NoteData::new("done", Data::new())
     }
 

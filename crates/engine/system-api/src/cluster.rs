@@ -9,6 +9,7 @@ use run_format::SavedRun;
 use sim::{Choice, Event, Link, Step, System, World};
 use verify::linearizability::{HasHistory, HistoryEvent, Model};
 use verify::{ActionError, ChangeSet, Monitor, SystemUnderTest};
+use view_model::SourceLine;
 
 use super::value::Encoded;
 use crate::{
@@ -51,7 +52,7 @@ impl Config {
 
     /// The configuration of a saved run.
     pub fn read(system: SystemRef, run: &SavedRun) -> Result<Self, SettingError> {
-        if run.program.is_some() && !system.runs_program() {
+        if run.program.is_some() && system.spec().program.is_none() {
             let title = system.spec().title;
             let reason = format!(
                 "{title} is built in, and runs no code. Remove the program, or change the system"
@@ -68,12 +69,41 @@ impl Config {
         let is_set = |given: &&GivenState| {
             !run_format::given::stored_rows(self.settings.text(given.key())).is_empty()
         };
-        self.system.given_state().filter(is_set)
+        self.system.spec().given_state.filter(is_set)
+    }
+
+    /// The kinds of messages that are known before the run starts, for menus and the fuzzer.
+    pub fn message_kinds(&self) -> &'static [&'static str] {
+        let spec = self.system.spec();
+        spec.program.map_or(spec.message_kinds, |program| (program.message_kinds)(self))
+    }
+
+    /// Whether a fault may name this kind of message.
+    pub fn has_message_kind(&self, kind: &str) -> bool {
+        match self.system.spec().program {
+            Some(program) => (program.has_message_kind)(self, kind),
+            None => self.message_kinds().contains(&kind),
+        }
+    }
+
+    /// The line of the run's program that sent a message.
+    pub fn message_source(&self, message: &Message) -> Option<SourceLine> {
+        (self.system.spec().program?.message_source)(message)
+    }
+
+    /// The line of the run's program that a step with these events is about.
+    pub fn step_source(&self, events: &[Event<Node>]) -> Option<SourceLine> {
+        (self.system.spec().program?.step_source)(events)
     }
 
     /// Erases the type of a command.
     pub fn command(&self, command: impl Encoded) -> Box<Message> {
         Box::new(Message::encoded(self.system, command))
+    }
+
+    /// A harmless substitute for a command, if it can break an assumption.
+    pub fn harmless_command(&self, command: &Message) -> Option<Box<Message>> {
+        self.system.spec().command_line?.harmless_command(self, command)
     }
 
     /// The leader election, if the system has one with these settings.
@@ -120,11 +150,11 @@ impl System for Cluster {
     }
 
     fn kinds(config: &Config) -> &'static [&'static str] {
-        config.system.message_kinds(config)
+        config.message_kinds()
     }
 
     fn has_kind(config: &Config, kind: &str) -> bool {
-        config.system.has_message_kind(config, kind)
+        config.has_message_kind(kind)
     }
 
     fn kind(message: &Message) -> &'static str {
@@ -199,7 +229,7 @@ impl SystemUnderTest for Cluster {
     }
 
     fn harmless_substitute(config: &Config, command: &Message) -> Option<Box<Message>> {
-        config.system.harmless_command(config, command)
+        config.harmless_command(command)
     }
 
     fn changes(observed: &mut Observed, world: &World<Self>, events: &[Event<Node>]) -> ChangeSet {
@@ -218,7 +248,7 @@ impl HasHistory for Cluster {
     const MODEL: Model = Model::Kv;
 
     fn guarantees_linearizability(config: &Config) -> bool {
-        config.system.guarantees_linearizability(config)
+        config.system.spec().fuzzing.is_some_and(|hooks| hooks.guarantees_linearizability(config))
     }
 
     fn clients(config: &Config) -> NodeSet {

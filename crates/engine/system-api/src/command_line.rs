@@ -1,5 +1,7 @@
 //! The commands that the nodes of a system accept.
 
+use std::fmt::Debug;
+
 use protocol::NodeId;
 use sim::World;
 use verify::ActionError;
@@ -8,7 +10,7 @@ use crate::{Button, Cluster, Config, Message, Syntax};
 
 /// Parses and prints the commands that users and scripts give to nodes, such as `c1 put x 7`.
 /// A command is the `Command` of the system's [`Process`](protocol::Process), with its type erased.
-pub trait CommandLine {
+pub trait CommandLine: Debug {
     /// An example of each command, and what it does. Empty if clients use the key-value form instead.
     fn examples(&self) -> &'static [(&'static str, &'static str)];
     /// The examples for one node. Empty if it has no command line.
@@ -62,6 +64,11 @@ pub trait CommandLine {
     /// Whether a command changes the members. "Why?" always tests it as a cause, like a fault.
     fn changes_members(&self, _command: &Message) -> bool {
         false
+    }
+    /// A harmless substitute for a command that can break an assumption, such as one that makes a
+    /// node Byzantine. A replay with the substitute tests whether that node caused a violation.
+    fn harmless_command(&self, _: &Config, _command: &Message) -> Option<Box<Message>> {
+        None
     }
     /// What takes the place of a value that this command seems to ask for, as a clause: `asks for a
     /// TTL of 1s, but the servers grant 2s`.

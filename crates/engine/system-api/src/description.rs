@@ -14,9 +14,8 @@ use view_model::{Counter, RequestEvent};
 
 use super::adapter::Adapter;
 use crate::{
-    AnyState, Cluster, CommandLine, Config, Fields, Fuzzing, GivenState, Message, ModelChecking,
-    Node, Note, Observed, Playground, Predicate, Presentation, Reading, SettingError, Settings,
-    Spec, Status, Texts,
+    AnyState, Cluster, Config, Fields, Message, Node, Note, Observed, Predicate, Presentation,
+    Reading, SettingError, Settings, Spec, Status, Texts,
 };
 
 /// A system, with its type erased.
@@ -29,9 +28,9 @@ pub type KeyFilter = Box<dyn Fn(&str) -> bool>;
 /// [`Protocol`](super::Protocol) and [`Presentation`]. Only four methods have no default.
 ///
 /// Nodes, messages, outputs and notes arrive type-erased; [`Value::get`](super::Value::get) returns
-/// the system's own type. A system that implements an optional part returns `Some(self)` for it.
+/// the system's own type. The optional parts of a system are fields of its [`Spec`].
 pub trait Description: Adapter + Presentation + Debug + Sync {
-    /// The system's name, settings, message kinds and texts.
+    /// The system's name, settings, message kinds, texts and optional parts.
     fn spec(&self) -> &'static Spec;
     /// Validates the settings of a saved run, by default against [`Spec::settings`].
     fn read_settings(&self, saved: &[Setting]) -> Result<Settings, SettingError> {
@@ -59,11 +58,6 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
         Some(format!(
             "{name} rejoined with an empty disk, which {title} does not tolerate. {reason}."
         ))
-    }
-    /// A harmless substitute for a command that can break an assumption, such as one that makes a
-    /// node Byzantine. A replay with the substitute tests whether that node caused a violation.
-    fn harmless_command(&self, _: &Config, _command: &Message) -> Option<Box<Message>> {
-        None
     }
     /// The guarantees that no invariant of this run checks and that its clients may have lost, each
     /// with the reason.
@@ -101,22 +95,7 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
         config.roster.voters().collect()
     }
 
-    /// Whether its servers run the program of the run, which names their timers.
-    fn runs_program(&self) -> bool {
-        false
-    }
-
-    /// The kinds of messages that are known before the run starts, for menus and the fuzzer.
-    fn message_kinds(&self, _: &Config) -> &'static [&'static str] {
-        self.spec().message_kinds
-    }
-
-    /// Whether a fault may name this kind of message. A user's program can compute further kinds.
-    fn has_message_kind(&self, config: &Config, kind: &str) -> bool {
-        self.message_kinds(config).contains(&kind)
-    }
-
-    /// The kind of a message, for metrics and drop faults: see [`Self::has_message_kind`].
+    /// The kind of a message, for metrics and drop faults: see [`Config::has_message_kind`].
     fn message_kind(&self, message: &Message) -> &'static str;
     /// Whether a node ever sends this kind of message, so that its fault menu can drop them.
     fn sends(&self, _: &Config, _: NodeId, _kind: &str) -> bool {
@@ -178,11 +157,6 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
         let Event::Output { output, .. } = event else { return None };
         self.request_event(output)
     }
-    /// Whether a server's output applies the request with this client and number. None if the
-    /// system cannot tell.
-    fn applies_request(&self, _: &Observed, _output: &Message, _: (NodeId, u64)) -> Option<bool> {
-        None
-    }
     /// Whether a client holds a write that it has not reported yet, for lack of a connection.
     fn has_queued_write(&self, _client: &Node) -> bool {
         false
@@ -199,14 +173,6 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
     fn counters(&self, _: &Config) -> &'static [Counter] {
         self.spec().texts.counters
     }
-    /// Whether fuzz runs with these settings must have linearizable histories.
-    fn guarantees_linearizability(&self, _: &Config) -> bool {
-        false
-    }
-    /// The prefix of the names of its metrics.
-    fn metrics_prefix(&self) -> &'static str {
-        self.spec().name
-    }
     /// Updates the totals of [`Self::counters`], in their order, after a step with these events.
     fn update_counters(
         &self,
@@ -219,30 +185,6 @@ pub trait Description: Adapter + Presentation + Debug + Sync {
 
     /// `Some(self)` if the system elects a leader with these settings.
     fn leader_election(&self, _: &Config) -> Option<&dyn LeaderElection> {
-        None
-    }
-    /// `Some(self)` if the system has a replicated log.
-    fn log(&self) -> Option<&dyn ReplicatedLog> {
-        None
-    }
-    /// Its playground, if it has one.
-    fn playground(&self) -> Option<&'static Playground> {
-        None
-    }
-    /// How its runs start from given disks, if they can.
-    fn given_state(&self) -> Option<&'static GivenState> {
-        None
-    }
-    /// `Some(self)` if its nodes accept commands.
-    fn command_line(&self) -> Option<&dyn CommandLine> {
-        None
-    }
-    /// `Some(self)`, or [`crate::fuzzing_hooks`] of it, if the system can be fuzzed.
-    fn fuzzing(&self) -> Option<&dyn Fuzzing> {
-        None
-    }
-    /// `Some(self)` if the system can be model checked.
-    fn model_checking(&self) -> Option<&dyn ModelChecking> {
         None
     }
 }
@@ -274,7 +216,7 @@ pub trait LeaderElection {
 }
 
 /// The part of a system with a replicated log. It enables the metrics of commits.
-pub trait ReplicatedLog {
+pub trait ReplicatedLog: Debug {
     /// How many entries this node knows to be committed. None if it keeps no log.
     fn committed(&self, node: &Node) -> Option<u64>;
     /// Whether a node, as the leader, has proposed entries that are not committed.
@@ -283,5 +225,10 @@ pub trait ReplicatedLog {
     /// [`scene::LogPanel::COLUMNS_MAX`]. Playback asks after each write, and strikes them out.
     fn discarded(&self, _: &World<Cluster>, _: NodeId) -> Vec<scene::LogCell> {
         Vec::new()
+    }
+    /// Whether a server's output applies the request with this client and number. None if the
+    /// system cannot tell.
+    fn applies_request(&self, _: &Observed, _output: &Message, _: (NodeId, u64)) -> Option<bool> {
+        None
     }
 }

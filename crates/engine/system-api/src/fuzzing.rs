@@ -1,5 +1,7 @@
 //! The fuzzing hooks that a system implements, and the adapter that gives them to the fuzzer.
 
+use std::fmt::Debug;
+
 use protocol::{Micros, NodeId, NodeSet, Span};
 use run_format::{SavedRun, Setting};
 use sim::{Choice, Event, World};
@@ -51,7 +53,7 @@ impl FuzzSpec {
 
 /// The hooks that make a system fuzzable. The fuzzer draws settings, injects random faults and
 /// requests, and heals the cluster. It checks the invariants, and that a healthy quorum progresses.
-pub trait Fuzzing {
+pub trait Fuzzing: Debug {
     /// The constants of the system's fuzz runs.
     fn fuzz_spec(&self) -> &'static FuzzSpec;
     /// The range of the election timeout. A healthy link takes at most a tenth of the minimum, and
@@ -60,6 +62,10 @@ pub trait Fuzzing {
     /// How long new work may take once everything is healed.
     fn recovery_limit(&self, config: &Config) -> Micros {
         Micros(20 * self.election_timeout(config).max.0)
+    }
+    /// Whether runs with these settings must have linearizable histories.
+    fn guarantees_linearizability(&self, _: &Config) -> bool {
+        false
     }
 
     /// Draws random settings for a run, by default from [`FuzzSpec::settings`].
@@ -70,7 +76,7 @@ pub trait Fuzzing {
     fn draw_optional(&self, _: &mut Rng, _: &mut SavedRun) {}
     /// The message kinds that a fault can drop by name.
     fn fuzzed_kinds(&self, config: &Config) -> &'static [&'static str] {
-        config.system.message_kinds(config)
+        config.message_kinds()
     }
     /// A predicate that tests whether a set of servers is a quorum in every active configuration.
     fn quorum_test(&self, world: &World<Cluster>) -> Box<dyn Fn(NodeSet) -> bool> {
@@ -128,8 +134,8 @@ pub trait Fuzzing {
         on_goal: &mut dyn FnMut(usize),
     ) {
         for event in events {
-            let Event::Note { note, .. } = event else { continue };
-            let code = note.system.note(world.config(), note).code;
+            let Event::Note { node, note } = event else { continue };
+            let code = note.system.note(world, *node, note).code;
             if let Some(goal) = self.fuzz_spec().coverage_goals.iter().position(|it| *it == code) {
                 on_goal(goal);
             }
@@ -174,7 +180,7 @@ pub fn pick_node(world: &World<Cluster>, rng: &mut Rng, nodes: NodeSet) -> Optio
     rng.pick(&nodes.iter().collect::<Vec<_>>()).map(|node| world.name(node))
 }
 
-/// The result of [`crate::Description::fuzzing`] for a system that is part of the page. Unlike
+/// The value of [`crate::Spec::fuzzing`] for a system that is part of the page. Unlike
 /// `Some(hooks)`, it keeps their code out of the release page, which never fuzzes.
 #[inline]
 pub const fn fuzzing_hooks(hooks: &dyn Fuzzing) -> Option<&dyn Fuzzing> {
@@ -182,7 +188,7 @@ pub const fn fuzzing_hooks(hooks: &dyn Fuzzing) -> Option<&dyn Fuzzing> {
 }
 
 fn hooks(system: SystemRef) -> &'static dyn Fuzzing {
-    system.fuzzing().expect("a system that lists a fuzzer implements `Fuzzing`")
+    system.spec().fuzzing.expect("a system that lists a fuzzer implements `Fuzzing`")
 }
 
 /// The state that the hooks of [`Fuzzing`] keep between steps.

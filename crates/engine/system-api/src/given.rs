@@ -10,6 +10,7 @@ use run_format::syntax::SIZE_KEY;
 use crate::{Config, Disk, Roster, SettingError, SettingValues, Settings, Verdict};
 
 /// What a system supplies if its runs can start from a given state.
+#[derive(Debug)]
 pub struct GivenState {
     /// How people write its rows. That decides the key of their setting.
     pub notation: Notation,

@@ -4,7 +4,6 @@ use protocol::NodeId;
 use sim::{Names, World};
 use view_model::{KeyNote, Proposal};
 
-use crate::presentation::note_data;
 use crate::templates::{code, covers, is_template, lines_of};
 use crate::{Cluster, Datum, Note, NoteData, Observed, Sentences};
 
@@ -79,17 +78,19 @@ fn worded(
     note: &Note,
 ) -> Option<KeyNote> {
     let (config, system) = (world.config(), note.system);
-    if let Some(marked) = system.marked_key_note(config, node, note) {
+    if let Some(program) = system.spec().program
+        && let Some(marked) = (program.key_note)(config, node, note)
+    {
         return Some(marked);
     }
     // Most notes are none, so their fields are not completed.
     let table = system.spec().key_notes;
-    let own_code = system.note(config, note).code;
-    let mut lines = table.lines_for(own_code, purpose);
+    let mut data = system.note(world, node, note);
+    let mut lines = table.lines_for(data.code, purpose);
     if lines.is_empty() {
         return None;
     }
-    let mut data = note_data(world, node, note);
+    data.context.push(("self", node.into()));
     let names = &|node| config.roster.display_name(node);
     if let Some(bug) = config.settings.bug() {
         if system.spec().sentences.shows_bug(&data, bug, names) {

@@ -8,8 +8,9 @@
 //! - [`Presentation`] says how nodes, messages and notes look.
 //!
 //! [`LeaderElection`], [`ReplicatedLog`], [`CommandLine`], [`Fuzzing`], [`ModelChecking`] and
-//! [`Tracer`] are optional. A [`SystemEntry`] lists the system in the catalog. Playback calls these
-//! traits directly. What the page shows of a new hook also needs a field in the view model.
+//! [`Tracer`] are optional, and the [`Spec`] lists most of them. A [`SystemEntry`] lists the system
+//! in the catalog. Playback calls these traits directly. What the page shows of a new hook also
+//! needs a field in the view model.
 //!
 //! The simulator and the checkers run every system as one type, [`Cluster`], so they are compiled
 //! once. Its nodes, messages and notes are type-erased [`Value`]s, which a hook downcasts with
@@ -69,6 +70,7 @@ mod playground;
 #[cfg(debug_assertions)]
 mod precompile;
 mod presentation;
+mod program;
 mod reach;
 pub mod recording;
 mod roles;
@@ -116,7 +118,8 @@ pub use paste::{
 pub use playground::{ClusterButton, Membership, Playground, Switch};
 #[cfg(debug_assertions)]
 pub use precompile::precompile;
-pub use presentation::{Presentation, is_silent, lease_gauge, note_text};
+pub use presentation::{Presentation, lease_gauge, message_facts, note_data, note_text};
+pub use program::ProgramHooks;
 pub use reach::{Stage, Verdict, enumeration, number_word};
 pub use roles::RoleAlias;
 pub use roster::{NodeGroup, Roster, Zone};
@@ -131,7 +134,7 @@ pub use surprises::surprises;
 pub use templates::{
     Fields, MessageText, NoteData, Sentences, data_facts, facts, fields_to_data, fill,
 };
-pub use trace::{InspectorTracer, Json, TracedStates, Tracer, json, tracer};
+pub use trace::{InspectorTracer, Json, TracedStates, Tracer, Wording, json, relabel, tracer};
 pub use unknown_nodes::{action_warning, condition_warning};
 pub use value::{Disk, Message, Node, Note, Timer, Value, downcast_count, notes, outputs};
 pub use waits::{Exchange, Requirement, Wait};

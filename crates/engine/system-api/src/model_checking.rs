@@ -1,5 +1,7 @@
 //! The model checking hooks that a system implements, and their adapter to the model checker.
 
+use std::fmt::Debug;
+
 use run_format::SavedRun;
 use sim::{Choice, World};
 use verify::model_check::{Bounds, Disks, ModelCheckable, Timeouts};
@@ -9,7 +11,7 @@ use super::settings::setting;
 use crate::{Cluster, Config, Node, SystemRef, Timer};
 
 /// The hooks that make a system model checkable: every order of events is explored, within bounds.
-pub trait ModelChecking {
+pub trait ModelChecking: Debug {
     /// The default model checks: first that of the correct system, then one for each injected bug
     /// that a model check finds.
     fn presets(&self) -> &'static [CheckPreset];
@@ -72,11 +74,11 @@ impl ModelCheckable for Cluster {
     }
 
     fn needs_clock(config: &Config) -> Option<&'static str> {
-        config.system.model_checking()?.needs_clock(config)
+        config.system.spec().model_checking?.needs_clock(config)
     }
 
     fn defaults(system: SystemRef, bug: Option<&str>) -> (SavedRun, Bounds) {
-        let presets = system.model_checking().map(ModelChecking::presets).unwrap_or_default();
+        let presets = system.spec().model_checking.map(ModelChecking::presets).unwrap_or_default();
         let for_bug = presets.iter().find(|preset| Some(preset.bug) == bug);
         let preset = for_bug.or(presets.first()).unwrap_or(&CheckPreset::DEFAULT);
         let timeouts = preset.timeouts.iter().map(|(name, max)| ((*name).to_owned(), *max));
@@ -90,7 +92,8 @@ impl ModelCheckable for Cluster {
             ..Bounds::default()
         };
         let bug_setting = bug.map(|bug| (run_format::BUG_KEY, bug));
-        let extra = system.model_checking().zip(bug).map(|(hooks, bug)| hooks.extra_settings(bug));
+        let extra =
+            system.spec().model_checking.zip(bug).map(|(hooks, bug)| hooks.extra_settings(bug));
         let is_unset = |(key, _): &(&str, &str)| preset.settings.iter().all(|(set, _)| set != key);
         let extra = extra.unwrap_or_default().iter().copied().filter(is_unset);
         let settings = preset.settings.iter().copied().chain(bug_setting).chain(extra);

@@ -15,8 +15,8 @@ pub(super) fn oldest(
 ) -> Result<PacketId, ActionError> {
     let config = world.config();
     let Config { system, roster, .. } = config;
-    if !system.has_message_kind(config, kind) {
-        let unknown = StepError::UnknownKind(system.message_kinds(config));
+    if !config.has_message_kind(kind) {
+        let unknown = StepError::UnknownKind(config.message_kinds());
         return Err(ActionError::Invalid(unknown.to_string()));
     }
     if let Some(reason) = own_message(config, from, to) {

@@ -89,7 +89,7 @@ fn require_ready(
     choice: Choice<Node>,
 ) -> Result<Choice<Node>, ActionError> {
     if let Choice::Command(node, command) = &choice
-        && let Some(command_line) = world.config().system.command_line()
+        && let Some(command_line) = world.config().system.spec().command_line
         && let Some(reason) = command_line.wait_reason(world, *node, command)
     {
         return Err(ActionError::not_yet(Awaited::Node(*node), reason));
@@ -106,12 +106,12 @@ fn require_ready(
 /// Whether a plain command may stand for different choices in the course of a run.
 fn depends_on_state(world: &World<Cluster>, line: &str) -> bool {
     let config = world.config();
-    let command_line = config.system.command_line();
+    let command_line = config.system.spec().command_line;
     roles::names_role(config, line)
         || line.starts_with("wake ")
         || line == "resume paused"
         || (line.starts_with("deliver ") || line.starts_with("drop ")) && !line.contains('#')
-        || config.system.runs_program() && line.starts_with("timeout ")
+        || config.system.spec().program.is_some() && line.starts_with("timeout ")
         || command_line.is_some_and(|it| it.action(world, line).is_some())
 }
 

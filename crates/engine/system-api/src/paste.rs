@@ -97,12 +97,12 @@ fn parse_error(world: &World<Cluster>, text: &str) -> Option<String> {
 }
 
 fn syntax(config: &Config) -> &'static Syntax {
-    config.system.command_line().map_or(&Syntax::PLAIN, CommandLine::syntax)
+    config.system.spec().command_line.map_or(&Syntax::PLAIN, CommandLine::syntax)
 }
 
 /// Whether commands are free text, in which quotes matter.
 fn has_console(config: &Config) -> bool {
-    config.system.command_line().is_some_and(CommandLine::is_verbatim)
+    config.system.spec().command_line.is_some_and(CommandLine::is_verbatim)
 }
 
 /// One command, as it was pasted.

@@ -7,8 +7,7 @@ use protocol::{Micros, NodeId, NodeSet};
 use scene::{ActorSet, Gauge, Panel, Tone, Window};
 use sim::{Event, Sentence, World};
 use view_model::{
-    ConsoleOutput, Fact, FactGroup, KeyNote, MarkKind, MenuGroup, MessageView, Milestone, NodeView,
-    NoteText, SourceLine,
+    ConsoleOutput, Fact, FactGroup, MarkKind, MenuGroup, MessageView, Milestone, NodeView, NoteText,
 };
 
 use super::script;
@@ -25,54 +24,20 @@ pub trait Presentation {
     fn message_data(&self, _from: NodeId, _: &Message) -> Data {
         Data::new()
     }
-    /// The fields of a message whose text in the inspector differs from that in a trace.
-    fn inspector_fields(&self, _: &Message) -> Fields {
-        Fields::new()
-    }
     /// What the inspector lists for a message: by default its fields.
     fn message_facts(&self, config: &Config, from: NodeId, message: &Message) -> Vec<Fact> {
-        let mut data = self.message_data(from, message);
-        for (key, text) in self.inspector_fields(message) {
-            let field = data.iter_mut().find(|(name, _)| *name == key);
-            field.expect("a message has this field").1 = text.into();
-        }
-        data_facts(&data, &|node| config.roster.display_name(node))
+        message_facts(config, self.message_data(from, message), Fields::new())
     }
 
-    /// The line of the run's program that sent a message.
-    fn message_source(&self, _: &Message) -> Option<SourceLine> {
-        None
-    }
-
-    /// The line of the run's program that a step with these events is about.
-    fn step_source(&self, _: &[Event<Node>]) -> Option<SourceLine> {
-        None
-    }
-
-    /// The line of the run's program to show now: see [`view_model::Frame::source`].
-    fn current_source(&self, _: &Observed) -> Option<SourceLine> {
-        None
-    }
-
-    /// The lines of the run's program that ran last: see [`view_model::Frame::running_lines`].
-    fn running_lines(&self, _: &Observed) -> Vec<SourceLine> {
-        Vec::new()
-    }
-
-    /// The code and the fields of a note. The code selects a template in
-    /// [`Spec::sentences`](super::Spec::sentences), and the fields fill its placeholders.
-    fn note(&self, config: &Config, note: &Note) -> NoteData;
-    /// Adds fields that only the sentence of a note needs, and only the world knows. The field `self`
-    /// is always the node itself.
-    fn add_context(&self, _: &World<Cluster>, _: NodeId, _: &Note, _context: &mut Data) {}
+    /// Describes a note of a node. Its code selects a template in
+    /// [`Spec::sentences`](super::Spec::sentences), and its fields fill the placeholders.
+    ///
+    /// For a milestone, the world is that after the note's step. The event log passes a later one.
+    fn note(&self, world: &World<Cluster>, node: NodeId, note: &Note) -> NoteData;
     /// Fields that only the sentence of a [key note](crate::KeyNotes) needs. The world is the one
     /// after the step.
     fn key_note_values(&self, _: &World<Cluster>, _: &Observed, _: NodeId, _: &Note) -> Data {
         Data::new()
-    }
-    /// The note as a key note, if the run's program has marked it as one.
-    fn marked_key_note(&self, _: &Config, _: NodeId, _: &Note) -> Option<KeyNote> {
-        None
     }
     /// Values that only the [`Rules`](crate::Rules) of a note need, as `{state.name}`. The world is
     /// the one before the step, which happens at the time `at`.
@@ -85,21 +50,14 @@ pub trait Presentation {
     }
     /// The mark of a note on the timeline, if any. A change of role or epoch needs
     /// [`MarkKind::Role`], so that the timeline and the metrics read the status again.
+    ///
+    /// It is asked for every note of every step, so unlike [`Self::note`] it must not allocate.
     fn mark(&self, _: &Note) -> Option<MarkKind> {
-        None
-    }
-    /// The state that a note reports as reached, which a figure writes on the node's row. The world
-    /// is that after its step.
-    fn milestone(&self, _: &World<Cluster>, _: NodeId, _: &Note) -> Option<Milestone> {
         None
     }
     /// The state of a running node that a figure draws as a bar, such as a lock. Leading and lying
     /// get their bars from the node's status.
     fn lasting_state(&self, _: &World<Cluster>, _: NodeId, _: &NodeView) -> Option<Milestone> {
-        None
-    }
-    /// The node to which a note reports a lie.
-    fn deceived(&self, _: &Note) -> Option<NodeId> {
         None
     }
     /// What a note adds to [`Observed::rounds`], the table of the latest ballots or views.
@@ -140,10 +98,6 @@ pub trait Presentation {
     /// elected. None in a healthy run and during an ordinary election.
     fn diagnosis(&self, world: &World<Cluster>) -> Option<String> {
         diagnose_election(world, "election timeout")
-    }
-    /// What the run's problem says has become of the run, in place of its main lane.
-    fn outcome(&self, _: &Config, _: &Observed) -> Option<Sentence> {
-        None
     }
     /// What the data is and whether its copies agree, as a clause for the status of a playground.
     /// See [`crate::copies`].
@@ -186,6 +140,15 @@ pub trait Presentation {
     }
 }
 
+/// The fields of a message as facts. `reworded` has those that read differently in a trace.
+pub fn message_facts(config: &Config, mut data: Data, reworded: Fields) -> Vec<Fact> {
+    for (key, text) in reworded {
+        let field = data.iter_mut().find(|(name, _)| *name == key);
+        field.expect("a message has this field").1 = text.into();
+    }
+    data_facts(&data, &|node| config.roster.display_name(node))
+}
+
 /// A gauge for a lease of this length that ends when the monotonic clock of a node reads `until`.
 /// None once it has ended.
 pub fn lease_gauge(
@@ -206,21 +169,25 @@ pub fn lease_gauge(
 
 /// The sentence of a note, with the rule behind it.
 pub fn note_text(world: &World<Cluster>, node: NodeId, note: &Note) -> NoteText {
-    let (config, data) = (world.config(), note_data(world, node, note));
-    let sentences = note.system.spec().sentences;
-    sentences.render(&data, config.settings.bug(), &|node| config.roster.display_name(node))
-}
-
-/// Whether the sentence of a note is silent. This is quicker than writing the sentence.
-pub fn is_silent(world: &World<Cluster>, node: NodeId, note: &Note) -> bool {
-    let data = note_data(world, node, note);
-    note.system.spec().sentences.is_silent(&data, &|node| world.config().roster.display_name(node))
+    note_data(world, node, note).text(world.config())
 }
 
 /// A note with all the fields that its sentence can use.
-pub(crate) fn note_data(world: &World<Cluster>, node: NodeId, note: &Note) -> NoteData {
-    let mut data = note.system.note(world.config(), note);
-    note.system.add_context(world, node, note, &mut data.context);
+pub fn note_data(world: &World<Cluster>, node: NodeId, note: &Note) -> NoteData {
+    let mut data = note.system.note(world, node, note);
     data.context.push(("self", node.into()));
     data
+}
+
+impl NoteData {
+    /// Its sentence, with the rule behind it.
+    pub fn text(&self, config: &Config) -> NoteText {
+        let sentences = config.system.spec().sentences;
+        sentences.render(self, config.settings.bug(), &|node| config.roster.display_name(node))
+    }
+
+    /// Whether its sentence is silent. This is quicker than writing the sentence.
+    pub fn is_silent(&self, config: &Config) -> bool {
+        config.system.spec().sentences.is_silent(self, &|node| config.roster.display_name(node))
+    }
 }

@@ -33,7 +33,7 @@ impl Verdict {
     /// The verdict on the given state of a run, if it has one. A state that breaks a stated rule is
     /// impossible, although its run does not open.
     pub fn of(system: SystemRef, run: &SavedRun) -> Result<Option<Self>, SettingError> {
-        let Some(given) = system.given_state() else { return Ok(None) };
+        let Some(given) = system.spec().given_state else { return Ok(None) };
         let settings = system.read_settings(&run.config)?;
         if stored_rows(settings.text(given.key())).is_empty() {
             return Ok(None);

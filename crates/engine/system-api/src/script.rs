@@ -129,8 +129,12 @@ fn parse_common(world: &World<Cluster>, text: &str) -> Result<Choice<Node>, Acti
         ["close", endpoint, peer] => Ok(Choice::DetectDisconnect(node(endpoint)?, node(peer)?)),
         ["bridge", over] => fault(Fault::Bridge(Bridge::between_halves(&servers(), node(over)?))),
         ["ring"] => fault(Fault::Ring(servers())),
-        ["timeout", name] if system.runs_program() => expiry(world, node(name)?, "election"),
-        ["timeout", name, timer] if system.runs_program() => expiry(world, node(name)?, timer),
+        ["timeout", name] if system.spec().program.is_some() => {
+            expiry(world, node(name)?, "election")
+        }
+        ["timeout", name, timer] if system.spec().program.is_some() => {
+            expiry(world, node(name)?, timer)
+        }
         ["timeout", name] if let Some(timer) = system.timers().first() => {
             let timer = timer.name();
             Err(ActionError::Invalid(format!(
@@ -188,7 +192,8 @@ pub fn command_text(config: &Config, choice: &Choice<Node>) -> String {
         Choice::Deliver(id) => format!("deliver {}", fault_syntax::show_packet(*id, &name)),
         Choice::Fault(fault) => fault_syntax::show(fault, &name),
         Choice::Command(node, command) => {
-            let command_line = config.system.command_line().expect("it has parsed this command");
+            let command_line =
+                config.system.spec().command_line.expect("it has parsed this command");
             command_line.script_command(config, *node, command)
         }
     }
@@ -197,7 +202,7 @@ pub fn command_text(config: &Config, choice: &Choice<Node>) -> String {
 /// Parses one normalised action: a command for a node, or an action that every system has.
 pub(super) fn parse(world: &World<Cluster>, line: &str) -> Result<Choice<Node>, ActionError> {
     let config = world.config();
-    let command_line = config.system.command_line();
+    let command_line = config.system.spec().command_line;
     let command = |name: &str, text: &str| {
         let (node, command_line) = (config.roster.node(name)?, command_line?);
         Some(command_line.parse(config, node, text).map(|command| Choice::Command(node, command)))
@@ -259,7 +264,7 @@ pub fn menu_action(
 pub fn buttons(world: &World<Cluster>, node: NodeId) -> MenuGroup {
     let (name, config) = (world.name(node), world.config());
     let title = config.system.spec().title.to_owned();
-    let Some(command_line) = config.system.command_line() else {
+    let Some(command_line) = config.system.spec().command_line else {
         return MenuGroup { title, actions: Vec::new() };
     };
     let is_offered = |button: &&Button| {

@@ -3,9 +3,12 @@
 use scene::Shape;
 use view_model::{Counter, LaneTerms};
 
-use crate::{KeyNotes, NodeConditions, RoleAlias, Rules, Sentences, SettingSpec};
+use crate::{
+    CommandLine, Fuzzing, GivenState, KeyNotes, ModelChecking, NodeConditions, Playground,
+    ProgramHooks, ReplicatedLog, RoleAlias, Rules, Sentences, SettingSpec,
+};
 
-/// The constants of a system. Start from [`Spec::new`].
+/// The constants of a system, and its optional parts. Start from [`Spec::new`].
 #[derive(Clone, Copy, Debug)]
 pub struct Spec {
     /// Its name in saved runs: `raft`.
@@ -31,6 +34,22 @@ pub struct Spec {
     pub key_notes: KeyNotes,
     /// The pseudocode behind its notes, which "Why?" shows. It is optional.
     pub rules: Rules,
+    /// The prefix of the names of its metrics: by default its name.
+    pub metrics_prefix: &'static str,
+    /// Its playground, if it has one.
+    pub playground: Option<&'static Playground>,
+    /// How its runs start from given disks, if they can.
+    pub given_state: Option<&'static GivenState>,
+    /// How it reads the program of a run, if its servers run one.
+    pub program: Option<&'static ProgramHooks>,
+    /// The system, if it has a replicated log.
+    pub log: Option<&'static dyn ReplicatedLog>,
+    /// The system, if its nodes accept commands.
+    pub command_line: Option<&'static dyn CommandLine>,
+    /// The system, or [`crate::fuzzing_hooks`] of it, if it can be fuzzed.
+    pub fuzzing: Option<&'static dyn Fuzzing>,
+    /// The system, if it can be model checked.
+    pub model_checking: Option<&'static dyn ModelChecking>,
 }
 
 /// The texts of a system that no run changes.
@@ -71,6 +90,14 @@ impl Spec {
             sentences: Sentences { files: &[], bug_notes: &[] },
             key_notes: KeyNotes(&[]),
             rules: Rules(&[]),
+            metrics_prefix: name,
+            playground: None,
+            given_state: None,
+            program: None,
+            log: None,
+            command_line: None,
+            fuzzing: None,
+            model_checking: None,
         }
     }
 }

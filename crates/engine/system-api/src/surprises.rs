@@ -19,7 +19,7 @@ pub fn surprises(start: &World<Cluster>, commands: &[&str]) -> Vec<Option<(Warni
     let surprise = |index: usize| {
         let choice = choices[index].as_ref()?;
         if let Choice::Command(_, command) = choice {
-            let clause = config.system.command_line()?.changed_value(config, command)?;
+            let clause = config.system.spec().command_line?.changed_value(config, command)?;
             return Some((WarningKind::ChangedValue, clause));
         }
         let Fault::Partition(groups) = fault(choice)? else { return None };

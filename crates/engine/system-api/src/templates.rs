@@ -3,23 +3,28 @@
 
 use std::cell::RefCell;
 
+use protocol::NodeId;
 use sim::{Names, Phrase, Reference, Sentence};
-use view_model::{Bug, Fact, FactGroup, MessageView, NoteText, Weight};
+use view_model::{Bug, Fact, FactGroup, MessageView, Milestone, NoteText, Weight};
 
 use crate::{Data, Datum};
 
 /// The fields of a note or a message as text: name and value.
 pub type Fields = Vec<(&'static str, String)>;
 
-/// A note as data.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// A note as data, from which its sentence, its line in a trace and its place in a figure derive.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct NoteData {
     /// Its code, which never changes once it is published.
     pub code: &'static str,
     /// The fields that a trace records.
     pub fields: Data,
-    /// Further fields that only its sentence uses.
+    /// Further fields that only its sentence uses. The field `self` is always the node itself.
     pub context: Data,
+    /// The state that it reports as reached, which a figure writes on the node's row.
+    pub milestone: Option<Milestone>,
+    /// The node to which it reports a lie.
+    pub deceived: Option<NodeId>,
 }
 
 /// The sentences of a system's notes.
@@ -210,7 +215,7 @@ fn reference(kind: &str, value: &Sentence) -> Option<Reference> {
 impl NoteData {
     /// A note whose sentence uses no further fields.
     pub const fn new(code: &'static str, fields: Data) -> Self {
-        Self { code, fields, context: Vec::new() }
+        Self { code, fields, context: Vec::new(), milestone: None, deceived: None }
     }
 
     /// Whether the pattern has its code, and all conditions of the pattern hold.
@@ -350,6 +355,7 @@ mod tests {
                 code: "won",
                 fields: data! { have: have, by: by, why: why },
                 context: vec![("self", NodeId(0).into())],
+                ..NoteData::default()
             };
             ALL.render(&note, bug, &|node| format!("s{}", node.0 + 1))
         };

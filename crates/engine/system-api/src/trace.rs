@@ -3,13 +3,13 @@
 
 use std::collections::BTreeMap;
 
-use protocol::NodeId;
+use protocol::{NodeId, NodeSet};
 use serde::Serialize;
 use serde_json::value::RawValue;
 use sim::World;
 use view_model::FactGroup;
 
-use crate::{Cluster, Data, Datum, Message, Note, Observed};
+use crate::{Cluster, Data, Datum, Message, Note, Observed, Roster};
 
 /// A JSON value whose fields keep the order in which they were written.
 pub type Json = Box<RawValue>;
@@ -27,9 +27,9 @@ pub trait Tracer {
         let note = self.note_data(world, node, note);
         (note.code, json(&field_texts(world, note.fields)))
     }
-    /// The same as data, for a system in which they also depend on the node.
-    fn note_data(&self, world: &World<Cluster>, _: NodeId, note: &Note) -> crate::NoteData {
-        note.system.note(world.config(), note)
+    /// The same as data, for a system whose traces differ from its sentences.
+    fn note_data(&self, world: &World<Cluster>, node: NodeId, note: &Note) -> crate::NoteData {
+        note.system.note(world, node, note)
     }
     /// What changed in a node since it was last traced.
     fn state(&mut self, world: &World<Cluster>, node: NodeId) -> Option<Json>;
@@ -74,6 +74,58 @@ impl Tracer for InspectorTracer {
         let (_, groups) = world.config().system.facts(world, &Observed::default(), node);
         self.0.diff(node, &groups)
     }
+}
+
+/// The reader of the values of a node's facts. A trace is a stored format, so it keeps its words when the
+/// inspector is reworded.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Wording {
+    /// Today's words, and the display names of nodes.
+    Inspector,
+    /// The words of `docs/reference/trace`, and the ids of nodes.
+    Trace,
+}
+
+impl Wording {
+    /// The one of two texts that is for this reader.
+    pub const fn pick(self, inspector: &'static str, trace: &'static str) -> &'static str {
+        match self {
+            Self::Inspector => inspector,
+            Self::Trace => trace,
+        }
+    }
+
+    /// A value that may be absent.
+    pub fn optional(self, value: Option<impl ToString>) -> String {
+        value.map_or_else(|| self.pick("none", "nothing").to_owned(), |value| value.to_string())
+    }
+
+    /// The name of a node.
+    pub fn name(self, roster: &Roster, node: NodeId) -> String {
+        match self {
+            Self::Inspector => roster.display_name(node),
+            Self::Trace => roster.name(node),
+        }
+    }
+
+    /// The names of some nodes, which may be none.
+    pub fn names(self, roster: &Roster, nodes: NodeSet) -> String {
+        if nodes.is_empty() {
+            self.pick("none", "nobody").to_owned()
+        } else {
+            roster.names(nodes.iter())
+        }
+    }
+}
+
+/// Replaces each label that is the first of a pair by the second.
+pub fn relabel(mut groups: Vec<FactGroup>, labels: &[(&str, &str)]) -> Vec<FactGroup> {
+    for fact in groups.iter_mut().flat_map(|group| &mut group.facts) {
+        if let Some((_, stored)) = labels.iter().find(|(shown, _)| *shown == fact.label) {
+            (*stored).clone_into(&mut fact.label);
+        }
+    }
+    groups
 }
 
 /// The last traced state of each node, as groups of labelled values.

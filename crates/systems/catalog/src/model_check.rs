@@ -178,7 +178,8 @@ impl ModelCheckRequest {
     fn parse(&self) -> Result<(SystemRef, SavedRun, Bounds), String> {
         let Self { system, bug, invariant, servers, crashes, drops, states } = self;
         // The page's entries have no `ModelChecker`, which would link the shrinker too.
-        let entry = crate::find(system).filter(|entry| entry.system.model_checking().is_some());
+        let entry =
+            crate::find(system).filter(|entry| entry.system.spec().model_checking.is_some());
         let entry =
             entry.ok_or_else(|| format!("Model checking is not supported for “{system}”"))?;
         let (mut run, mut bounds) =

@@ -144,7 +144,7 @@ pub fn change_setting(run: &mut SavedRun, key: &str, value: &str) -> Result<(), 
 
 fn playground_of(run: &SavedRun) -> Result<&'static Playground, String> {
     let system = crate::require_system(&run.system)?.system;
-    system.playground().ok_or_else(|| "This system has no playground".to_owned())
+    system.spec().playground.ok_or_else(|| "This system has no playground".to_owned())
 }
 
 /// A run without interventions, saved at the moment at which its playground opens.

@@ -35,7 +35,7 @@ fn start(system: &str, size: Size) -> SavedRun {
     let mut run = playground::start(system).unwrap();
     let Sim(simulation) = Sim::open(&run);
     let forms = simulation.setup().settings();
-    let sizes = synod_catalog::find(system).unwrap().system.playground().unwrap().sizes;
+    let sizes = synod_catalog::find(system).unwrap().system.spec().playground.unwrap().sizes;
     for (key, _) in sizes {
         let form = forms.iter().find(|form| form.key == *key).unwrap();
         let SettingKind::Number(min, max) = form.kind else { panic!("{key} is no number") };

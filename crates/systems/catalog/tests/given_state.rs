@@ -57,7 +57,8 @@ fn rows_on_disk(run: &Run<Cluster>) -> Vec<String> {
 
 #[test]
 fn figure_7_is_predicted_and_repaired() {
-    let (_, rows) = synod_catalog::find("raft").unwrap().system.given_state().unwrap().examples[0];
+    let (_, rows) =
+        synod_catalog::find("raft").unwrap().system.spec().given_state.unwrap().examples[0];
     let run =
         saved("raft", &format!("clients = 0, logs = {rows:?}"), &[(0, "timeout s1 election")]);
     let config = config(&run).unwrap();

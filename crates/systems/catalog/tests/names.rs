@@ -67,7 +67,7 @@ fn overlaps(scene: &Scene, layout: &Layout) -> Vec<String> {
 #[ignore = "slow: goes through the built-in decks"]
 fn names_fit_every_playground() {
     let mut failures = Vec::new();
-    for system in SYSTEMS.iter().filter(|entry| entry.system.playground().is_some()) {
+    for system in SYSTEMS.iter().filter(|entry| entry.system.spec().playground.is_some()) {
         let mut sim = Sim::open(&playground::start(system.name).unwrap());
         sim.seek(Seek::SavedPosition);
         let mut scenes = vec![sim.frame().scene];

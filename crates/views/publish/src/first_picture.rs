@@ -49,7 +49,7 @@ pub(crate) fn home_player() -> SlidePlayer {
 /// That of the playground of a system.
 pub fn of_playground(system: &Listing) -> Value {
     let run = playground::start(system.name).expect("every listed system has a playground");
-    let playground = system.entry().and_then(|entry| entry.system.playground());
+    let playground = system.entry().and_then(|entry| entry.system.spec().playground);
     let playground = playground.expect("it has just started");
     let title = run.title.clone();
     let slide = Content::Run(Box::new((SavedRun { position: None, ..run }, None))).into();

@@ -207,7 +207,7 @@ pub(crate) fn perform(act: Act, session: &mut Session, fx: &mut Effects) {
 pub(crate) fn press_button(id: &str, session: &mut Session, fx: &mut Effects) {
     let simulation = &session.runs.active.run.simulation;
     // The run of a slide has them too, although it is no free run.
-    let playground = session.runs.active.run.system.system.playground();
+    let playground = session.runs.active.run.system.system.spec().playground;
     let mut buttons = playground.into_iter().flat_map(|playground| playground.buttons);
     let Some(button) = buttons.find(|button| button.id == id) else { return };
     match simulation.faults().commands_of(button) {

@@ -30,7 +30,7 @@ pub(super) fn content(
     notice: Option<AttrValue>,
     intent: Callback<Intent>,
 ) -> Option<Content> {
-    let noun = run.system.system.given_state()?.noun;
+    let noun = run.system.system.spec().given_state?.noun;
     let names = run.simulation.names().clone();
     let body = html! { <Form run={run.saved.clone()} {names} {text} {notice} {intent} /> };
     Some(Content { title: format!("Start from these {noun}"), class: "given", body })

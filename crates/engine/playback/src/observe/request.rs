@@ -209,7 +209,7 @@ impl Request {
     ) -> Option<Self> {
         let Choice::Command(client, command) = choice else { return None };
         let (world, config) = (run.world(), run.world().config());
-        let command_line = config.system.command_line()?;
+        let command_line = config.system.spec().command_line?;
         let is_ignored = run.ignored().last().is_some_and(|ignored| ignored.step == world.steps());
         if !config.roster.is_client(*client) || is_ignored || !asks_for_reply(world, events) {
             return None;
@@ -329,7 +329,7 @@ fn is_cut_off_from_quorum(world: &World<Cluster>, client: NodeId) -> bool {
 
 /// Whether the clients take the commands of a real console.
 pub(crate) fn has_console(world: &World<Cluster>) -> bool {
-    world.config().system.command_line().is_some_and(CommandLine::is_verbatim)
+    world.config().system.spec().command_line.is_some_and(CommandLine::is_verbatim)
 }
 
 /// Whether the command that has caused these events is a request, now or once the client is free.

@@ -33,7 +33,7 @@ impl Discards {
             if let Event::Wrote { node, .. } = event { Some(*node) } else { None }
         };
         let (world, Some(node)) = (run.world(), events.iter().find_map(writer)) else { return };
-        let Some(log) = world.config().system.log() else { return };
+        let Some(log) = world.config().system.spec().log else { return };
         let cells = log.discarded(world, node);
         if cells.is_empty() || self.0.len() == DISCARDS_MAX {
             return;

@@ -436,7 +436,7 @@ fn departure(earlier: &[Choice<Node>], seen: Seen<'_>) -> Option<Narration> {
     let world = seen.run.world();
     let system = world.config().system;
     let voters = system.status(world, *leader).voters;
-    if !system.command_line()?.changes_members(command) || voters.contains(server) {
+    if !system.spec().command_line?.changes_members(command) || voters.contains(server) {
         return None;
     }
     let rule =

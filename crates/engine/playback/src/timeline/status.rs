@@ -38,7 +38,8 @@ pub(crate) fn status(timeline: &Timeline, spares: NodeSet, request: Option<&Requ
     // With traffic, the data changes faster than anybody can read.
     let has_traffic = config
         .system
-        .playground()
+        .spec()
+        .playground
         .is_some_and(|playground| playground.has_traffic(&config.settings));
     let data = if has_traffic { None } else { config.system.copies(world, run.observed()) };
     let has_value = data.as_ref().is_some_and(|(copies, _)| !copies.value.is_empty());
@@ -145,7 +146,7 @@ impl<'a> Present<'a> {
             if let Topic::Holder(resource) = &lane.topic {
                 // Without a log, a free lock is all that there is to tell.
                 let is_all = resource.kind == ResourceKind::Lock
-                    && self.world.config().system.log().is_none();
+                    && self.world.config().system.spec().log.is_none();
                 let has_lost_candidates =
                     resource.kind == ResourceKind::Election && 1 < lane.intervals.len();
                 return is_all || has_lost_candidates || lane.last().value != LaneValue::Idle;

@@ -43,7 +43,7 @@ impl Inspector<'_> {
                 if start < step && *node == client && is_invoked {
                     return None;
                 }
-                if self.system.applies_request(observed, output, (client, number))? {
+                if self.system.spec().log?.applies_request(observed, output, (client, number))? {
                     let text = sentence!(
                         world,
                         "{} applies the request from its log, but {} does not learn the result.",

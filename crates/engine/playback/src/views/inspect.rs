@@ -99,7 +99,7 @@ impl<'a> Inspector<'a> {
             mark_changes(&mut groups, &old);
         }
         let is_client = world.config().roster.is_client(node);
-        let command_line = self.system.command_line();
+        let command_line = self.system.spec().command_line;
         let examples = command_line.map_or(&[][..], |it| it.examples_of(world.config(), node));
         let command_input = match examples {
             [] => is_client.then(|| {
@@ -145,7 +145,7 @@ impl<'a> Inspector<'a> {
             title: name.to_owned(),
             subtitle: view.label,
             groups: vec![FactGroup { title: "Contents".to_owned(), facts: contents }, delivery],
-            source: self.system.message_source(&packet.message),
+            source: world.config().message_source(&packet.message),
             ..Inspection::default()
         }
     }

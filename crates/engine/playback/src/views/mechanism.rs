@@ -170,7 +170,7 @@ fn cuts(scene: &Scene, timeline: &Timeline) -> Vec<Cut> {
 
 /// Whether the playground shows nextIndex, or any `focus` of the run asks for it.
 fn shows_next_index(timeline: &Timeline) -> bool {
-    let playground = timeline.playhead().world().config().system.playground();
+    let playground = timeline.playhead().world().config().system.spec().playground;
     if timeline.history().headlines.is_some() {
         return playground.is_some_and(|playground| playground.shows_next_index);
     }

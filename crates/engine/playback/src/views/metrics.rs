@@ -62,7 +62,7 @@ impl<'a> RunMetrics<'a> {
     fn config(&self) -> MetricsConfig {
         let config = self.playhead.world().config();
         MetricsConfig {
-            prefix: config.system.metrics_prefix(),
+            prefix: config.system.spec().metrics_prefix,
             has_leader: config.election().is_some(),
             has_embedded_leader: config.election().is_some_and(LeaderElection::is_embedded),
             election_timeout: config.system.peer_timeout(config),

@@ -20,7 +20,7 @@ use super::picture::lifecycle;
 use crate::observe::replay::Replay;
 use crate::timeline::Timeline;
 use crate::wording::actions::Sentences;
-use crate::wording::notes::listed_note;
+use crate::wording::notes::listed_text;
 
 /// Records beyond this number are dropped once a request no longer covers them.
 const RECORDS_MAX: u64 = 8_192;
@@ -177,7 +177,7 @@ impl Recorder {
             requests: Vec::new(),
             milestones: Vec::new(),
             deceived: NodeSet::default(),
-            source: world.config().system.step_source(events),
+            source: world.config().step_source(events),
             tally: None,
             violations: violations.map(|it| (it.invariant.name, it.message.clone())).collect(),
             lanes: Rc::clone(&self.lanes),
@@ -289,11 +289,12 @@ impl Recorder {
                 record.requests.extend(world.config().system.request_event(output));
             }
             Event::Note { node, note } => {
-                record.milestones.extend(world.config().system.milestone(world, *node, note));
-                if let Some(receiver) = world.config().system.deceived(note) {
+                let data = system_api::note_data(world, *node, note);
+                let text = listed_text(run, *node, note, &data);
+                record.milestones.extend(data.milestone);
+                if let Some(receiver) = data.deceived {
                     record.deceived.insert(receiver);
                 }
-                let text = listed_note(run, *node, note);
                 record.notes.extend(text.map(|text| (text, world.config().system.mark(note))));
             }
             Event::Stopped(node) => *self.pending(*node) = Pending::default(),
@@ -365,7 +366,7 @@ fn transmission(
         is_copy: id.copy() != 0,
         kind: packet.map_or("", |it| system.message_kind(&it.message)),
         view: packet.map_or_else(unsent, |it| system.message_view(&it.message)),
-        source: packet.and_then(|it| system.message_source(&it.message)),
+        source: packet.and_then(|it| world.config().message_source(&it.message)),
     })
 }
 

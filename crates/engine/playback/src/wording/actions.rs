@@ -34,7 +34,8 @@ impl<'a> Sentences<'a> {
                 sentence!(world, "The {} timer of {} is forced to expire.", timer.name(), node)
             }
             Choice::Command(node, command) => {
-                if let Some(effect) = config.system.command_line().and_then(|it| it.effect(command))
+                if let Some(effect) =
+                    config.system.spec().command_line.and_then(|it| it.effect(command))
                 {
                     return sentence!(world, "{} {effect}.", node);
                 }
@@ -48,7 +49,8 @@ impl<'a> Sentences<'a> {
         let world = self.world;
         // The mark only keeps the commands of one line in order. The user has not typed it.
         let command = command.strip_prefix(system_api::QUEUED).unwrap_or(command);
-        let buttons = world.config().system.command_line().map(system_api::CommandLine::buttons);
+        let buttons =
+            world.config().system.spec().command_line.map(system_api::CommandLine::buttons);
         let addressed = command
             .rsplit_once(" to ")
             .and_then(|(request, server)| Some((request, world.config().roster.node(server)?)));

@@ -84,11 +84,7 @@ pub(crate) fn noun(config: &Config, choices: &[&Choice<Node>]) -> &'static str {
             _ if fault.is_repair() => "the repair",
             _ => "the fault",
         },
-        [Choice::Command(_, command)]
-            if config.system.harmless_command(config, command).is_none() =>
-        {
-            COMMAND
-        }
+        [Choice::Command(_, command)] if config.harmless_command(command).is_none() => COMMAND,
         [_] => "the fault",
         _ => "these changes",
     }

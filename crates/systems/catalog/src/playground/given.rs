@@ -8,7 +8,7 @@ use crate::settings;
 
 /// The hooks of the run's system, if it can start from a given state.
 pub fn hooks(run: &SavedRun) -> Option<&'static GivenState> {
-    crate::require_system(&run.system).ok()?.system.given_state()
+    crate::require_system(&run.system).ok()?.system.spec().given_state
 }
 
 /// The rows of the given state. There are none if the run starts from empty disks.

@@ -15,7 +15,7 @@ const TITLE_WORDS_MAX: usize = 2;
 fn playgrounds() -> Vec<(String, SavedRun)> {
     let mut runs = Vec::new();
     for entry in SYSTEMS {
-        let offers = entry.system.playground().expect("every system has a playground");
+        let offers = entry.system.spec().playground.expect("every system has a playground");
         let start = playground::start(entry.name).unwrap();
         let mut changes = Vec::new();
         for form in Sim::open(&start).0.setup().settings() {

@@ -19,7 +19,7 @@ use crate::harness::{MS, Sim, assert_all_systems};
 /// The playground in each of its deployments.
 fn deployments(system: &str) -> Vec<SavedRun> {
     let run = playground::start(system).unwrap();
-    let key = synod_catalog::find(system).unwrap().system.playground().unwrap().deployment;
+    let key = synod_catalog::find(system).unwrap().system.spec().playground.unwrap().deployment;
     let form =
         Sim::open(&run).0.setup().settings().into_iter().find(|form| Some(&*form.key) == key);
     let Some((key, SettingKind::Choice(choices))) = form.map(|form| (form.key, form.kind)) else {

@@ -61,7 +61,8 @@ fn is_sampled(rng: &mut Rng, odds: u64) -> bool {
 
 #[test]
 fn verdicts_are_worded_for_students() {
-    let figure_7 = synod_catalog::find("raft").unwrap().system.given_state().unwrap().examples[0].1;
+    let figure_7 =
+        synod_catalog::find("raft").unwrap().system.spec().given_state.unwrap().examples[0].1;
     let figure_7 = format!("logs = {figure_7:?}");
     let cases = [
         ("raft", figure_7.as_str()),
@@ -95,7 +96,7 @@ fn verdicts_are_worded_for_students() {
     ];
     let mut lines = Vec::new();
     for (system, settings) in cases {
-        let given = synod_catalog::find(system).unwrap().system.given_state().unwrap();
+        let given = synod_catalog::find(system).unwrap().system.spec().given_state.unwrap();
         let found = verdict(system, settings);
         lines.push(format!("{settings}\n{} {}", found.headline(given), found.detail()));
         if let Verdict::Possible { scenario, .. } = found {

@@ -45,7 +45,9 @@ impl Replayed {
         let world = run.world();
         let mut statements: Vec<String> = system.diagnosis(world).into_iter().collect();
         statements.extend(system.impairment(world).map(String::from));
-        statements.extend(system.outcome(world.config(), run.observed()).map(String::from));
+        if let Some(program) = system.spec().program {
+            statements.extend((program.outcome)(world.config(), run.observed()).map(String::from));
+        }
         for violation in run.violations() {
             statements.push(format!("{}: {}", violation.invariant.name, violation.message));
         }

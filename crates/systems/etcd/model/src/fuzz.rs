@@ -210,4 +210,8 @@ impl Fuzzing for Etcd {
     fn diagnose(&self, tracker: &AnyState, world: &World<Cluster>, majority: NodeSet) -> Diagnosis {
         tracker.get().unwrap_or(&LivenessCheck::default()).diagnose(world, majority)
     }
+
+    fn guarantees_linearizability(&self, _: &system_api::Config) -> bool {
+        true
+    }
 }

@@ -83,7 +83,7 @@ fn watch_note(code: &'static str, keys: &mvcc::KeyRange, response: &WatchRespons
     } else {
         None
     };
-    NoteData { code, fields, context: data! { summary: summary } }
+    NoteData { code, fields, context: data! { summary: summary }, ..NoteData::default() }
 }
 
 pub(crate) fn mark(note: &Note) -> Option<MarkKind> {

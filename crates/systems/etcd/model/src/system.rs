@@ -8,15 +8,14 @@ use raft_view::HasRaft;
 use scene::{Panel, Window};
 use sim::{Link, Step, World};
 use system_api::{
-    AnyState, Cluster, CommandLine, Config, Data, Description, Epoch, Events, Evidence, Fields,
-    Fuzzing, KeyNotes, LeaderElection, ModelChecking, NoteData, Observed, Predicate, Presentation,
-    Protocol, ReplicatedLog, Role, Roster, Rules, Sentences, SettingError, Settings, Spec, Status,
-    SystemRef, Texts, TimerSpec,
+    AnyState, Cluster, Config, Data, Description, Epoch, Events, Evidence, Fields, KeyNotes,
+    LeaderElection, NoteData, Observed, Predicate, Presentation, Protocol, ReplicatedLog, Role,
+    Roster, Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
 };
 use verify::linearizability::HistoryEvent;
 use verify::{Monitor, NamedSystem};
 use view_model::{
-    Fact, FactGroup, LaneTerms, MarkKind, MenuGroup, MessageView, Milestone, NodeView, RequestEvent,
+    Fact, FactGroup, LaneTerms, MarkKind, MenuGroup, MessageView, NodeView, RequestEvent,
 };
 
 use crate::nodes::{self, Nodes};
@@ -36,8 +35,6 @@ impl NamedSystem for Etcd {
 }
 
 pub(crate) const SPEC: Spec = Spec {
-    name: "etcd",
-    title: "etcd",
     texts: Texts {
         epoch_name: "term",
         roles: Texts::LEADER_ROLES,
@@ -60,6 +57,12 @@ pub(crate) const SPEC: Spec = Spec {
     },
     key_notes: KeyNotes(&[include_str!("key_notes.txt"), raft_view::KEY_NOTES]),
     rules: Rules(&[include_str!("rules.txt"), raft_view::RULES]),
+    playground: Some(&crate::playground::PLAYGROUND),
+    log: Some(&Etcd),
+    command_line: Some(&Etcd),
+    fuzzing: system_api::fuzzing_hooks(&Etcd),
+    model_checking: Some(&Etcd),
+    ..Spec::new("etcd", "etcd")
 };
 
 const fn raft_timer(timer: raft::Timer) -> Timer {
@@ -183,15 +186,6 @@ impl Description for Etcd {
         raft_view::ignores_timeout::<Self>(world, step)
     }
 
-    fn applies_request(
-        &self,
-        _: &Observed,
-        output: &system_api::Message,
-        request: (NodeId, u64),
-    ) -> Option<bool> {
-        Some(metrics::applied_request(output.get()) == Some(request))
-    }
-
     fn attempt_event(
         &self,
         _: &World<Cluster>,
@@ -230,30 +224,6 @@ impl Description for Etcd {
     fn unrecorded_write(&self, output: &system_api::Message) -> Option<system_api::KeyFilter> {
         history::unrecorded_write(output.get())
     }
-
-    fn guarantees_linearizability(&self, _: &Config) -> bool {
-        true
-    }
-
-    fn fuzzing(&self) -> Option<&dyn Fuzzing> {
-        system_api::fuzzing_hooks(self)
-    }
-
-    fn model_checking(&self) -> Option<&dyn ModelChecking> {
-        Some(self)
-    }
-
-    fn log(&self) -> Option<&dyn ReplicatedLog> {
-        Some(self)
-    }
-
-    fn playground(&self) -> Option<&'static system_api::Playground> {
-        Some(&crate::playground::PLAYGROUND)
-    }
-
-    fn command_line(&self) -> Option<&dyn CommandLine> {
-        Some(self)
-    }
 }
 
 impl LeaderElection for Etcd {
@@ -278,6 +248,15 @@ impl ReplicatedLog for Etcd {
     fn has_uncommitted(&self, node: &system_api::Node) -> bool {
         Self::raft(node.get()).is_some_and(raft_view::has_uncommitted::<Self>)
     }
+
+    fn applies_request(
+        &self,
+        _: &Observed,
+        output: &system_api::Message,
+        request: (NodeId, u64),
+    ) -> Option<bool> {
+        Some(metrics::applied_request(output.get()) == Some(request))
+    }
 }
 
 impl Presentation for Etcd {
@@ -298,13 +277,13 @@ impl Presentation for Etcd {
         if let Message::Raft(message) = message.get() {
             return raft_view::message_facts::<Self>(config, from, message);
         }
-        system_api::data_facts(&self.message_data(from, message), &|node| {
-            config.roster.display_name(node)
-        })
+        system_api::message_facts(config, self.message_data(from, message), Fields::new())
     }
 
-    fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
-        notes::data(config, note.get())
+    fn note(&self, world: &World<Cluster>, node: NodeId, note: &system_api::Note) -> NoteData {
+        let milestone = raft_view::milestone::<Self>(world, node, note)
+            .or_else(|| milestones::of(world, note.get()));
+        NoteData { milestone, ..notes::data(world.config(), note.get()) }
     }
 
     fn key_note_values(
@@ -335,16 +314,6 @@ impl Presentation for Etcd {
         note: &system_api::Note,
     ) -> Option<Evidence> {
         raft_view::evidence::<Self>(world, node, note)
-    }
-
-    fn milestone(
-        &self,
-        world: &World<Cluster>,
-        node: NodeId,
-        note: &system_api::Note,
-    ) -> Option<Milestone> {
-        raft_view::milestone::<Self>(world, node, note)
-            .or_else(|| milestones::of(world, note.get()))
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {

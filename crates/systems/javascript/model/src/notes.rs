@@ -45,11 +45,13 @@ pub(crate) fn data(config: &Config, note: &ServerNote) -> NoteData {
                 last_added: kept + added,
                 entry: last.as_ref().map(entry),
             },
+            ..NoteData::default()
         },
         ServerNote::Committed { from, to, is_leader } => NoteData {
             code: if from < to { "committed" } else { "uncommitted" },
             fields: data! { from: *from, to: *to },
             context: data! { first: from + 1, leads: *is_leader },
+            ..NoteData::default()
         },
         ServerNote::Decided(value) => NoteData::new("decided", data! { value: short(value) }),
         ServerNote::Changed { key, from, to, within_term } => {
@@ -61,11 +63,10 @@ pub(crate) fn data(config: &Config, note: &ServerNote) -> NoteData {
             NoteData::new("printed", data! { text: facts::console_line(line) })
         }
         ServerNote::Sent { message, to } => sent(config, message, *to),
-        ServerNote::Failed(it) => NoteData {
-            code: "failed",
-            fields: data! { error: failure::cause(it), at: it.location.as_ref().map(failure::place) },
-            context: Data::new(),
-        },
+        ServerNote::Failed(it) => {
+            let at = it.location.as_ref().map(failure::place);
+            NoteData::new("failed", data! { error: failure::cause(it), at: at })
+        }
     }
 }
 
@@ -130,6 +131,7 @@ fn role(config: &Config, change: &RoleChange) -> NoteData {
             servers: servers,
             majority: majority(servers),
         },
+        ..NoteData::default()
     }
 }
 
@@ -155,6 +157,7 @@ fn changed(config: &Config, key: &str, from: Option<&Value>, to: Option<&Value>)
         code: "changed",
         fields: data! { key: printable(key, 40), from: datum(from), to: datum(to) },
         context: data! { added: added },
+        ..NoteData::default()
     }
 }
 
@@ -167,6 +170,7 @@ fn sent(config: &Config, message: &Message, to: NodeSet) -> NoteData {
             message: String::from(messages::tag(&name, message)),
             receivers: config.roster.list(to.iter()),
         },
+        ..NoteData::default()
     }
 }
 

@@ -6,17 +6,16 @@ use javascript::problem::Judge;
 use javascript::{Note, ServerNote};
 use protocol::NodeId;
 use scene::{ActorSet, Panel, Window};
-use sim::{Sentence, World};
+use sim::World;
 use system_api::{
     AnyState, Cluster, Config, Events, Message, NoteData, Observed, Presentation, diagnose_election,
 };
 use view_model::{
-    ConsoleOutput, Fact, FactGroup, KeyNote, MarkKind, MenuGroup, MessageView, Milestone, NodeView,
-    SourceLine,
+    ConsoleOutput, Fact, FactGroup, MarkKind, MenuGroup, MessageView, Milestone, NodeView,
 };
 
 use crate::nodes::server_notes;
-use crate::observations::{Observations, Subject};
+use crate::observations::Observations;
 use crate::system::UserNode;
 use crate::{clients, facts, maelstrom, messages, milestones, node_view, notes, panels};
 
@@ -29,48 +28,15 @@ impl Presentation for UserNode {
         facts::of_message(message.get())
     }
 
-    fn message_source(&self, message: &Message) -> Option<SourceLine> {
-        messages::source(message.get())
-    }
-
-    fn step_source(&self, events: &Events) -> Option<SourceLine> {
-        Subject::of_step(events)?.source()
-    }
-
-    fn current_source(&self, observed: &Observed) -> Option<SourceLine> {
-        Observations::of(observed)?.source()
-    }
-
-    fn running_lines(&self, observed: &Observed) -> Vec<SourceLine> {
-        Observations::of(observed).map(Observations::running_lines).unwrap_or_default()
-    }
-
-    fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
-        match note.get() {
+    fn note(&self, world: &World<Cluster>, _: NodeId, note: &system_api::Note) -> NoteData {
+        let config = world.config();
+        let data = match note.get() {
             Note::Received { from, message } => notes::received(*from, message),
             Note::Server(note) => notes::data(config, note),
             Note::Client(note) => clients::note(config, note),
             Note::Service(note) => maelstrom::note(note),
-        }
-    }
-
-    fn marked_key_note(
-        &self,
-        config: &Config,
-        node: NodeId,
-        note: &system_api::Note,
-    ) -> Option<KeyNote> {
-        let Note::Server(note) = note.get() else { return None };
-        notes::key_note(config, node, note)
-    }
-
-    fn milestone(
-        &self,
-        world: &World<Cluster>,
-        _: NodeId,
-        note: &system_api::Note,
-    ) -> Option<Milestone> {
-        milestones::of(world, note.get())
+        };
+        NoteData { milestone: milestones::of(world, note.get()), ..data }
     }
 
     fn lasting_state(
@@ -151,10 +117,6 @@ impl Presentation for UserNode {
     /// Without a leader, nothing says that the code needs a quorum.
     fn diagnosis(&self, world: &World<Cluster>) -> Option<String> {
         world.config().election().and_then(|_| diagnose_election(world, "election timeout"))
-    }
-
-    fn outcome(&self, config: &Config, observed: &Observed) -> Option<Sentence> {
-        Observations::of(observed)?.problem.outcome(config)
     }
 
     fn node_actions(&self, world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {

@@ -8,15 +8,15 @@ use protocol::NodeId;
 use scene::LogCell;
 use sim::{Link, World};
 use system_api::{
-    AnyState, Cluster, CommandLine, Config, Description, Events, Invariant, KeyNotes,
-    LeaderElection, Observed, Predicate, Protocol, Reading, ReplicatedLog, RoleAlias, Roster,
-    Sentences, SettingError, Settings, Spec, Status, Texts, TimerSpec,
+    AnyState, Cluster, Config, Description, Events, Invariant, KeyNotes, LeaderElection, Observed,
+    Predicate, ProgramHooks, Protocol, Reading, ReplicatedLog, RoleAlias, Roster, Sentences,
+    SettingError, Settings, Spec, Status, Texts, TimerSpec,
 };
 use verify::linearizability::HistoryEvent;
 use view_model::RequestEvent;
 
 use crate::nodes::{self, core_config};
-use crate::observations::Observations;
+use crate::observations::{Observations, Subject};
 use crate::{clients, conditions, invariants, maelstrom, messages, notes, panels, settings};
 
 /// Servers that run the user's code, and the clients of a workload.
@@ -42,7 +42,26 @@ pub(crate) const SPEC: Spec = Spec {
         bug_notes: &[],
     },
     key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
+    program: Some(&PROGRAM),
+    log: Some(&UserNode),
+    command_line: Some(&UserNode),
     ..Spec::new("javascript", "Your node")
+};
+
+const PROGRAM: ProgramHooks = ProgramHooks {
+    message_kinds: |config| core_config(config).outline.kinds,
+    has_message_kind: |config, kind| messages::is_possible_kind(core_config(config), kind),
+    message_source: |message| messages::source(message.get()),
+    step_source: |events| Subject::of_step(events)?.source(),
+    current_source: |observed| Observations::of(observed)?.source(),
+    running_lines: |observed| {
+        Observations::of(observed).map(Observations::running_lines).unwrap_or_default()
+    },
+    key_note: |config, node, note| {
+        let Note::Server(note) = note.get() else { return None };
+        notes::key_note(config, node, note)
+    },
+    outcome: |config, observed| Observations::of(observed)?.problem.outcome(config),
 };
 
 const FIXED_TIMERS: [TimerSpec<Timer>; 4] = [
@@ -98,18 +117,6 @@ impl Description for UserNode {
         nodes::status(world, node)
     }
 
-    fn runs_program(&self) -> bool {
-        true
-    }
-
-    fn message_kinds(&self, config: &Config) -> &'static [&'static str] {
-        core_config(config).outline.kinds
-    }
-
-    fn has_message_kind(&self, config: &Config, kind: &str) -> bool {
-        messages::is_possible_kind(core_config(config), kind)
-    }
-
     fn message_kind(&self, message: &system_api::Message) -> &'static str {
         message.get::<Message>().kind()
     }
@@ -155,14 +162,6 @@ impl Description for UserNode {
     fn leader_election(&self, config: &Config) -> Option<&dyn LeaderElection> {
         let config = core_config(config);
         (config.workload == Workload::Election || config.outline.reports_leader).then_some(self)
-    }
-
-    fn log(&self) -> Option<&dyn ReplicatedLog> {
-        Some(self)
-    }
-
-    fn command_line(&self) -> Option<&dyn CommandLine> {
-        Some(self)
     }
 }
 

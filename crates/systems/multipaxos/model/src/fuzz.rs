@@ -103,6 +103,14 @@ impl Fuzzing for MultiPaxos {
         let is_possible = config.servers != config.members && !members.is_empty();
         is_possible.then(|| format!("{} members {}", world.name(leader), servers(members)))
     }
+
+    /// Local reads may be stale, and disjoint quorums may choose two values. The quorums of a
+    /// subset of the servers intersect if those of all servers do.
+    fn guarantees_linearizability(&self, config: &system_api::Config) -> bool {
+        let config = core_config(config);
+        config.workload.reads != kv_store::ReadMode::Local
+            && config.quorums.intersect(config.servers)
+    }
 }
 
 /// The members of the next slot, and those of any change that may be chosen already or later.

@@ -9,14 +9,14 @@ use protocol::{Micros, NodeId, NodeSet};
 use scene::{Panel, Shape, Window};
 use sim::{Step, World};
 use system_api::{
-    Cluster, CommandLine, Config, Data, Description, Electorate, Evidence, Fields, Fuzzing,
-    KeyNotes, LeaderElection, ModelChecking, NodeConditions, NoteData, Observed, Presentation,
-    Protocol, ReplicatedLog, RoleAlias, Roster, RoundEvent, Rules, Sentences, SettingError,
-    Settings, Spec, Status, SystemRef, Texts, TimerSpec, Value, fields_to_data,
+    Cluster, Config, Data, Description, Electorate, Evidence, Fields, KeyNotes, LeaderElection,
+    NodeConditions, NoteData, Observed, Presentation, Protocol, ReplicatedLog, RoleAlias, Roster,
+    RoundEvent, Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts,
+    TimerSpec, Value, Wording, fields_to_data,
 };
 use verify::linearizability::HistoryEvent;
 use verify::{Monitor, NamedSystem};
-use view_model::{FactGroup, MarkKind, MessageView, Milestone, NodeView, RequestEvent};
+use view_model::{Fact, FactGroup, MarkKind, MessageView, Milestone, NodeView, RequestEvent};
 
 use crate::{
     ballots, bugs, commands, facts, fuzz, invariants, messages, milestones, node_view, notes,
@@ -47,8 +47,6 @@ pub(crate) fn disk(world: &World<Cluster>, node: NodeId) -> Disk {
 }
 
 pub(crate) const SPEC: Spec = Spec {
-    name: "multipaxos",
-    title: "Multi-Paxos",
     texts: Texts {
         epoch_name: "ballot",
         roles: &[
@@ -85,6 +83,12 @@ pub(crate) const SPEC: Spec = Spec {
     sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::AFFECTED_NOTES },
     key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
     rules: Rules(&[include_str!("rules.txt")]),
+    playground: Some(&crate::playground::PLAYGROUND),
+    log: Some(&MultiPaxos),
+    command_line: Some(&MultiPaxos),
+    fuzzing: system_api::fuzzing_hooks(&MultiPaxos),
+    model_checking: Some(&MultiPaxos),
+    ..Spec::new("multipaxos", "Multi-Paxos")
 };
 
 impl Protocol for MultiPaxos {
@@ -153,18 +157,6 @@ impl Description for MultiPaxos {
         commands::ignore_reason(world, step)
     }
 
-    fn applies_request(
-        &self,
-        _: &Observed,
-        output: &system_api::Message,
-        request: (NodeId, u64),
-    ) -> Option<bool> {
-        let Output::Executed { value: multipaxos::Value::Request(op), .. } = output.get() else {
-            return Some(false);
-        };
-        Some((op.client, op.serial.0.into()) == request)
-    }
-
     fn request_event(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
         let Output::Client(output) = output.get() else { return None };
         let (serial, event) = match output {
@@ -180,35 +172,7 @@ impl Description for MultiPaxos {
         if let Output::Client(output) = output.get() { kv_history::event(output) } else { None }
     }
 
-    /// Local reads may be stale, and disjoint quorums may choose two values. The quorums of a
-    /// subset of the servers intersect if those of all servers do.
-    fn guarantees_linearizability(&self, config: &Config) -> bool {
-        let config = core_config(config);
-        config.workload.reads != kv_store::ReadMode::Local
-            && config.quorums.intersect(config.servers)
-    }
-
     fn leader_election(&self, _: &Config) -> Option<&dyn LeaderElection> {
-        Some(self)
-    }
-
-    fn log(&self) -> Option<&dyn ReplicatedLog> {
-        Some(self)
-    }
-
-    fn playground(&self) -> Option<&'static system_api::Playground> {
-        Some(&crate::playground::PLAYGROUND)
-    }
-
-    fn command_line(&self) -> Option<&dyn CommandLine> {
-        Some(self)
-    }
-
-    fn fuzzing(&self) -> Option<&dyn Fuzzing> {
-        system_api::fuzzing_hooks(self)
-    }
-
-    fn model_checking(&self) -> Option<&dyn ModelChecking> {
         Some(self)
     }
 }
@@ -237,6 +201,18 @@ impl ReplicatedLog for MultiPaxos {
         let role = node.get::<Node>().server().map(Server::role);
         matches!(role, Some(multipaxos::Role::Leading(leading)) if !leading.in_flight.is_empty())
     }
+
+    fn applies_request(
+        &self,
+        _: &Observed,
+        output: &system_api::Message,
+        request: (NodeId, u64),
+    ) -> Option<bool> {
+        let Output::Executed { value: multipaxos::Value::Request(op), .. } = output.get() else {
+            return Some(false);
+        };
+        Some((op.client, op.serial.0.into()) == request)
+    }
 }
 
 impl Presentation for MultiPaxos {
@@ -248,13 +224,21 @@ impl Presentation for MultiPaxos {
         fields_to_data(messages::text(message.get()).fields)
     }
 
-    fn inspector_fields(&self, message: &system_api::Message) -> Fields {
-        messages::detailed_fields(message.get())
+    fn message_facts(
+        &self,
+        config: &Config,
+        from: NodeId,
+        message: &system_api::Message,
+    ) -> Vec<Fact> {
+        let reworded = messages::detailed_fields(message.get());
+        system_api::message_facts(config, self.message_data(from, message), reworded)
     }
 
-    fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
-        let (code, fields) = notes::fields(&config.roster, note.get());
-        NoteData { code, fields, context: notes::sentence_fields(&config.roster, note.get()) }
+    fn note(&self, world: &World<Cluster>, node: NodeId, note: &system_api::Note) -> NoteData {
+        let (roster, note) = (&world.config().roster, note.get());
+        let (code, fields) = notes::fields(roster, note);
+        let context = notes::sentence_fields(roster, note);
+        NoteData { code, fields, context, milestone: milestones::of(node, note), deceived: None }
     }
 
     fn key_note_values(
@@ -286,15 +270,6 @@ impl Presentation for MultiPaxos {
         node_view::evidence(world, node, note.get())
     }
 
-    fn milestone(
-        &self,
-        _: &World<Cluster>,
-        node: NodeId,
-        note: &system_api::Note,
-    ) -> Option<Milestone> {
-        milestones::of(node, note.get())
-    }
-
     fn lasting_state(
         &self,
         world: &World<Cluster>,
@@ -322,7 +297,7 @@ impl Presentation for MultiPaxos {
         _: &Observed,
         node: NodeId,
     ) -> (String, Vec<FactGroup>) {
-        facts::node_facts(world, node)
+        facts::node_facts(world, node, Wording::Inspector)
     }
 
     fn panels(&self, world: &World<Cluster>, observed: &Observed, window: Window) -> Vec<Panel> {

@@ -4,7 +4,7 @@
 use paxos::{Ballot, BallotReason, Disk, Note, Proposal, Value, ValueSource};
 use protocol::{NodeId, NodeSet};
 use sim::{Reference, Sentence};
-use system_api::{Data, Datum, Roster};
+use system_api::{Config, Data, Datum, Roster};
 use view_model::MarkKind;
 
 type Field<V = Datum> = (&'static str, V);
@@ -130,7 +130,14 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Data) {
 }
 
 /// The fields that only the sentence of a note needs.
-pub(crate) fn sentence_fields(note: &Note) -> Data {
+pub(crate) fn sentence_fields(config: &Config, node: NodeId, note: &Note) -> Data {
+    // The event log words a note long after its step, so this cannot count the node's starts.
+    if let Note::Started { disk, .. } = note {
+        let given = (crate::given::GIVEN.disks)(config);
+        let is_given =
+            given.get(usize::from(node.0)).is_some_and(|given| given.get::<Disk>() == *disk);
+        return vec![("is_back", (!is_given).into())];
+    }
     let (Note::CountedPromise { have, need, .. } | Note::CountedAccepted { have, need, .. }) =
         *note
     else {

@@ -8,13 +8,13 @@ use protocol::{Micros, NodeId, NodeSet};
 use scene::{ActorSet, Panel, Shape, Window};
 use sim::{Event, Step, World};
 use system_api::{
-    AnyState, Cluster, CommandLine, Config, Data, Description, Electorate, Evidence, Fields,
-    Fuzzing, KeyNotes, ModelChecking, NodeConditions, NoteData, Observed, Presentation, Protocol,
-    RoleAlias, Roster, RoundEvent, Rules, Sentences, SettingError, Settings, Spec, Status,
-    SystemRef, Texts, TimerSpec, fields_to_data,
+    AnyState, Cluster, Config, Data, Description, Electorate, Evidence, Fields, KeyNotes,
+    NodeConditions, NoteData, Observed, Presentation, Protocol, RoleAlias, Roster, RoundEvent,
+    Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec, Wording,
+    fields_to_data,
 };
 use verify::{Monitor, NamedSystem};
-use view_model::{FactGroup, MarkKind, MessageView, Milestone, NodeView, RequestEvent};
+use view_model::{FactGroup, MarkKind, MessageView, NodeView, RequestEvent};
 
 use crate::invariants::History;
 use crate::{
@@ -41,8 +41,6 @@ pub(crate) fn disk(world: &World<Cluster>, node: NodeId) -> Disk {
 }
 
 pub(crate) const SPEC: Spec = Spec {
-    name: "paxos",
-    title: "Paxos",
     texts: Texts {
         epoch_name: "ballot",
         roles: &[
@@ -71,6 +69,12 @@ pub(crate) const SPEC: Spec = Spec {
     sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::AFFECTED_NOTES },
     key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
     rules: Rules(&[include_str!("rules.txt")]),
+    playground: Some(&crate::playground::PLAYGROUND),
+    given_state: Some(&crate::given::GIVEN),
+    command_line: Some(&Paxos),
+    fuzzing: system_api::fuzzing_hooks(&Paxos),
+    model_checking: Some(&Paxos),
+    ..Spec::new("paxos", "Paxos")
 };
 
 impl Protocol for Paxos {
@@ -173,26 +177,6 @@ impl Description for Paxos {
             Output::Answered(_) => Some((0, RequestEvent::Succeeded)),
         }
     }
-
-    fn playground(&self) -> Option<&'static system_api::Playground> {
-        Some(&crate::playground::PLAYGROUND)
-    }
-
-    fn given_state(&self) -> Option<&'static system_api::GivenState> {
-        Some(&crate::given::GIVEN)
-    }
-
-    fn command_line(&self) -> Option<&dyn CommandLine> {
-        Some(self)
-    }
-
-    fn fuzzing(&self) -> Option<&dyn Fuzzing> {
-        system_api::fuzzing_hooks(self)
-    }
-
-    fn model_checking(&self) -> Option<&dyn ModelChecking> {
-        Some(self)
-    }
 }
 
 impl Presentation for Paxos {
@@ -204,26 +188,12 @@ impl Presentation for Paxos {
         fields_to_data(messages::text(message.get()).fields)
     }
 
-    fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
-        let (code, fields) = notes::fields(&config.roster, note.get());
-        NoteData { code, fields, context: notes::sentence_fields(note.get()) }
-    }
-
-    fn add_context(
-        &self,
-        world: &World<Cluster>,
-        node: NodeId,
-        note: &system_api::Note,
-        context: &mut Data,
-    ) {
-        // The event log words a note long after its step, so this cannot count the node's starts.
-        if let paxos::Note::Started { disk, .. } = note.get() {
-            let given = (crate::given::GIVEN.disks)(world.config());
-            let is_given = given
-                .get(usize::from(node.0))
-                .is_some_and(|given| given.get::<paxos::Disk>() == *disk);
-            context.push(("is_back", (!is_given).into()));
-        }
+    fn note(&self, world: &World<Cluster>, node: NodeId, note: &system_api::Note) -> NoteData {
+        let (config, note) = (world.config(), note.get());
+        let (code, fields) = notes::fields(&config.roster, note);
+        let context = notes::sentence_fields(config, node, note);
+        let milestone = milestones::of(core_config(config), note);
+        NoteData { code, fields, context, milestone, deceived: None }
     }
 
     fn key_note_values(
@@ -254,15 +224,6 @@ impl Presentation for Paxos {
         note: &system_api::Note,
     ) -> Option<Evidence> {
         node_view::evidence(core_config(world.config()), note.get())
-    }
-
-    fn milestone(
-        &self,
-        world: &World<Cluster>,
-        _: NodeId,
-        note: &system_api::Note,
-    ) -> Option<Milestone> {
-        milestones::of(core_config(world.config()), note.get())
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {
@@ -310,7 +271,7 @@ impl Presentation for Paxos {
         _: &Observed,
         node: NodeId,
     ) -> (String, Vec<FactGroup>) {
-        facts::node_facts(world, node)
+        facts::node_facts(world, node, Wording::Inspector)
     }
 
     fn panels(&self, world: &World<Cluster>, observed: &Observed, _: Window) -> Vec<Panel> {

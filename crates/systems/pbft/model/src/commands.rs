@@ -54,6 +54,14 @@ impl CommandLine for Pbft {
         let Command::Byzantine(behaviour) = command.get() else { return None };
         Some(format!("turns Byzantine: it {}", behaviours::summary(*behaviour)))
     }
+
+    fn harmless_command(
+        &self,
+        config: &Config,
+        command: &system_api::Message,
+    ) -> Option<Box<system_api::Message>> {
+        matches!(command.get(), Command::Byzantine(_)).then(|| config.command(Command::Honest))
+    }
 }
 
 /// Why a replica would ignore a command.

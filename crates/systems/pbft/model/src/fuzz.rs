@@ -86,6 +86,11 @@ impl Fuzzing for Pbft {
         let command = command.replace("together", &format!("with {}", colluders.join(" ")));
         Some(format!("{replica} {command}"))
     }
+
+    /// A fuzz run has at most f Byzantine replicas, unless an injected bug adds one.
+    fn guarantees_linearizability(&self, _: &system_api::Config) -> bool {
+        true
+    }
 }
 
 /// A quorum of the replicas that stay correct in a fuzz run.

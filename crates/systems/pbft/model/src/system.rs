@@ -9,10 +9,10 @@ use protocol::{Micros, NodeId, NodeSet};
 use scene::{Panel, Shape, Window};
 use sim::{Step, World};
 use system_api::{
-    AnyState, Cluster, CommandLine, Config, Data, Description, Electorate, Events, Fields, Fuzzing,
-    KeyNotes, LeaderElection, ModelChecking, NodeConditions, NoteData, Observed, Presentation,
-    Protocol, ReplicatedLog, RoleAlias, Roster, Rules, Sentences, SettingError, Settings, Spec,
-    Status, SystemRef, Texts, TimerSpec, fields_to_data,
+    AnyState, Cluster, Config, Data, Description, Electorate, Events, Fields, KeyNotes,
+    LeaderElection, NodeConditions, NoteData, Observed, Presentation, Protocol, ReplicatedLog,
+    RoleAlias, Roster, Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts,
+    TimerSpec, fields_to_data,
 };
 use verify::linearizability::HistoryEvent;
 use verify::{Monitor, NamedSystem};
@@ -68,8 +68,6 @@ pub(crate) fn byzantine(world: &World<Cluster>) -> impl Iterator<Item = NodeId> 
 }
 
 pub(crate) const SPEC: Spec = Spec {
-    name: "pbft",
-    title: "PBFT",
     texts: Texts {
         epoch_name: "view",
         lane_terms: LaneTerms { leader: "primary", ..LaneTerms::DEFAULT },
@@ -106,6 +104,12 @@ pub(crate) const SPEC: Spec = Spec {
     sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::REVEALING_NOTES },
     key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
     rules: Rules(&[include_str!("rules.txt")]),
+    playground: Some(&crate::playground::PLAYGROUND),
+    log: Some(&Pbft),
+    command_line: Some(&Pbft),
+    fuzzing: system_api::fuzzing_hooks(&Pbft),
+    model_checking: Some(&Pbft),
+    ..Spec::new("pbft", "PBFT")
 };
 
 impl Protocol for Pbft {
@@ -194,40 +198,7 @@ impl Description for Pbft {
         }
     }
 
-    fn harmless_command(
-        &self,
-        config: &Config,
-        command: &system_api::Message,
-    ) -> Option<Box<system_api::Message>> {
-        matches!(command.get(), Command::Byzantine(_)).then(|| config.command(Command::Honest))
-    }
-
-    /// A fuzz run has at most f Byzantine replicas, unless an injected bug adds one.
-    fn guarantees_linearizability(&self, _: &Config) -> bool {
-        true
-    }
-
     fn leader_election(&self, _: &Config) -> Option<&dyn LeaderElection> {
-        Some(self)
-    }
-
-    fn log(&self) -> Option<&dyn ReplicatedLog> {
-        Some(self)
-    }
-
-    fn playground(&self) -> Option<&'static system_api::Playground> {
-        Some(&crate::playground::PLAYGROUND)
-    }
-
-    fn command_line(&self) -> Option<&dyn CommandLine> {
-        Some(self)
-    }
-
-    fn fuzzing(&self) -> Option<&dyn Fuzzing> {
-        system_api::fuzzing_hooks(self)
-    }
-
-    fn model_checking(&self) -> Option<&dyn ModelChecking> {
         Some(self)
     }
 }
@@ -261,9 +232,13 @@ impl Presentation for Pbft {
         fields_to_data(trace::fields(message.get()))
     }
 
-    fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
-        let (code, fields) = notes::fields(&config.roster, note.get());
-        NoteData { code, fields, context: note_context::context(config, note.get()) }
+    fn note(&self, world: &World<Cluster>, _: NodeId, note: &system_api::Note) -> NoteData {
+        let (config, note) = (world.config(), note.get());
+        let (code, fields) = notes::fields(&config.roster, note);
+        let context = note_context::context(config, note);
+        let deceived =
+            if let Note::Deviated { to, sent: Some(_), .. } = note { Some(*to) } else { None };
+        NoteData { code, fields, context, milestone: milestones::of(note), deceived }
     }
 
     fn key_note_values(
@@ -289,15 +264,6 @@ impl Presentation for Pbft {
         crate::rules::values(before.config(), note.get())
     }
 
-    fn milestone(
-        &self,
-        _: &World<Cluster>,
-        _: NodeId,
-        note: &system_api::Note,
-    ) -> Option<Milestone> {
-        milestones::of(note.get())
-    }
-
     fn lasting_state(
         &self,
         world: &World<Cluster>,
@@ -307,10 +273,6 @@ impl Presentation for Pbft {
         let replica = replica(world, node)?;
         milestones::lasting(replica)
             .or_else(|| milestones::waiting(replica, core_config(world.config())))
-    }
-
-    fn deceived(&self, note: &system_api::Note) -> Option<NodeId> {
-        if let Note::Deviated { to, sent: Some(_), .. } = note.get() { Some(*to) } else { None }
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {

@@ -225,4 +225,11 @@ impl Fuzzing for RaftKv {
             progress.get().unwrap_or(&ProgressTracker::default()).facts(world, majority).stall();
         Diagnosis { stall: stall as usize, excuse: stall.expected_in(world) }
     }
+
+    /// Without sessions, a request that the network duplicates is applied twice (Raft thesis §6.3).
+    /// Local reads may be stale.
+    fn guarantees_linearizability(&self, config: &Config) -> bool {
+        let workload = &ClusterConfig::of(config).store.workload;
+        workload.sessions && workload.reads != kv_server::ReadMode::Local
+    }
 }

@@ -30,7 +30,7 @@ pub(crate) fn note_data(config: &Config, note: &kv_server::Note) -> NoteData {
         kv_server::Note::Server(note) => server_note(note),
         kv_server::Note::Client(note) => client_note(ClusterConfig::of(config), note),
     };
-    NoteData { code, fields, context }
+    NoteData { code, fields, context, ..NoteData::default() }
 }
 
 /// A note's code, its trace fields, and the extra fields that only its sentence needs.

@@ -6,7 +6,7 @@ use raft_view::HasRaft;
 use scene::{Panel, Window};
 use sim::World;
 use system_api::{Cluster, Config, Data, Epoch, Evidence, NoteData, Observed, Presentation};
-use view_model::{Fact, FactGroup, MarkKind, MenuGroup, MessageView, Milestone, NodeView};
+use view_model::{Fact, FactGroup, MarkKind, MenuGroup, MessageView, NodeView};
 
 use crate::invariants::RaftObservations;
 use crate::system::{RaftKv, process};
@@ -30,8 +30,9 @@ impl Presentation for RaftKv {
         facts::message_facts(config, from, message.get())
     }
 
-    fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
-        notes::note_data(config, note.get())
+    fn note(&self, world: &World<Cluster>, node: NodeId, note: &system_api::Note) -> NoteData {
+        let milestone = raft_view::milestone::<Self>(world, node, note);
+        NoteData { milestone, ..notes::note_data(world.config(), note.get()) }
     }
 
     fn key_note_values(
@@ -71,15 +72,6 @@ impl Presentation for RaftKv {
         note: &system_api::Note,
     ) -> Option<Evidence> {
         raft_view::evidence::<Self>(world, node, note)
-    }
-
-    fn milestone(
-        &self,
-        world: &World<Cluster>,
-        node: NodeId,
-        note: &system_api::Note,
-    ) -> Option<Milestone> {
-        raft_view::milestone::<Self>(world, node, note)
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {

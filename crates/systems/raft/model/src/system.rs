@@ -2,18 +2,16 @@
 
 use std::hash::Hasher;
 
-use kv_server::{
-    ClientTimer, Disk, Message, Node, Note, Output, ReadMode, Request, ServerNote, Timer,
-};
+use kv_server::{ClientTimer, Disk, Message, Node, Note, Output, Request, ServerNote, Timer};
 use protocol::{Micros, NodeId, NodeSet};
 use raft::{Entry, Index, Raft};
 use raft_view::HasRaft;
 use run_format::Setting;
 use sim::{Choice, Event, Step, World};
 use system_api::{
-    AnyState, Cluster, CommandLine, Config, Data, Description, Fuzzing, KeyNotes, LeaderElection,
-    ModelChecking, Observed, Predicate, Protocol, ReplicatedLog, Role, Roster, Rules, Sentences,
-    SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
+    AnyState, Cluster, Config, Data, Description, KeyNotes, LeaderElection, Observed, Predicate,
+    Protocol, ReplicatedLog, Role, Roster, Rules, Sentences, SettingError, Settings, Spec, Status,
+    SystemRef, Texts, TimerSpec,
 };
 use verify::linearizability::{Completion, HistoryEvent};
 use verify::{ChangeSet, Monitor, NamedSystem};
@@ -32,8 +30,6 @@ impl NamedSystem for RaftKv {
 }
 
 pub(crate) const SPEC: Spec = Spec {
-    name: "raft",
-    title: "Raft",
     texts: Texts {
         epoch_name: "term",
         roles: Texts::LEADER_ROLES,
@@ -55,6 +51,15 @@ pub(crate) const SPEC: Spec = Spec {
     },
     key_notes: KeyNotes(&[include_str!("key_notes.txt"), raft_view::KEY_NOTES]),
     rules: Rules(&[raft_view::RULES, include_str!("rules.txt")]),
+    // etcd is the key-value store on Raft that most people operate.
+    metrics_prefix: "etcd",
+    playground: Some(&crate::playground::PLAYGROUND),
+    given_state: Some(&crate::given::GIVEN),
+    log: Some(&RaftKv),
+    command_line: Some(&RaftKv),
+    fuzzing: system_api::fuzzing_hooks(&RaftKv),
+    model_checking: Some(&RaftKv),
+    ..Spec::new("raft", "Raft")
 };
 
 impl Protocol for RaftKv {
@@ -213,16 +218,6 @@ impl Description for RaftKv {
         server_condition.or_else(|| script::client_condition(config, text)).map(Ok)
     }
 
-    fn applies_request(
-        &self,
-        _: &Observed,
-        output: &system_api::Message,
-        request: (NodeId, u64),
-    ) -> Option<bool> {
-        let Output::Applied { entry, .. } = output.get() else { return Some(false) };
-        Some(entry.op.as_ref().is_some_and(|op| (op.client, op.serial.0.into()) == request))
-    }
-
     fn request_event(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
         let (serial, event) = match output.get() {
             Output::Applied { .. } => return None,
@@ -246,43 +241,7 @@ impl Description for RaftKv {
         })
     }
 
-    /// Without sessions, a request that the network duplicates is applied twice (Raft thesis §6.3).
-    /// Local reads may be stale.
-    fn guarantees_linearizability(&self, config: &Config) -> bool {
-        let workload = &ClusterConfig::of(config).store.workload;
-        workload.sessions && workload.reads != ReadMode::Local
-    }
-
-    /// etcd is the key-value store on Raft that most people operate.
-    fn metrics_prefix(&self) -> &'static str {
-        "etcd"
-    }
-
     fn leader_election(&self, _: &Config) -> Option<&dyn LeaderElection> {
-        Some(self)
-    }
-
-    fn log(&self) -> Option<&dyn ReplicatedLog> {
-        Some(self)
-    }
-
-    fn playground(&self) -> Option<&'static system_api::Playground> {
-        Some(&crate::playground::PLAYGROUND)
-    }
-
-    fn given_state(&self) -> Option<&'static system_api::GivenState> {
-        Some(&crate::given::GIVEN)
-    }
-
-    fn command_line(&self) -> Option<&dyn CommandLine> {
-        Some(self)
-    }
-
-    fn fuzzing(&self) -> Option<&dyn Fuzzing> {
-        system_api::fuzzing_hooks(self)
-    }
-
-    fn model_checking(&self) -> Option<&dyn ModelChecking> {
         Some(self)
     }
 }
@@ -308,6 +267,16 @@ impl ReplicatedLog for RaftKv {
 
     fn has_uncommitted(&self, node: &system_api::Node) -> bool {
         Self::raft(node.get()).is_some_and(raft_view::has_uncommitted::<Self>)
+    }
+
+    fn applies_request(
+        &self,
+        _: &Observed,
+        output: &system_api::Message,
+        request: (NodeId, u64),
+    ) -> Option<bool> {
+        let Output::Applied { entry, .. } = output.get() else { return Some(false) };
+        Some(entry.op.as_ref().is_some_and(|op| (op.client, op.serial.0.into()) == request))
     }
 }
 

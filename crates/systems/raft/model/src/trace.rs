@@ -28,8 +28,8 @@ impl Tracer for StateTracer {
         to_json(world.config(), &RaftKv.message_data(from, message), FieldOrder::AsDeclared)
     }
 
-    fn note(&self, world: &World<Cluster>, _: NodeId, note: &Note) -> (&'static str, Json) {
-        let note = RaftKv.note(world.config(), note);
+    fn note(&self, world: &World<Cluster>, node: NodeId, note: &Note) -> (&'static str, Json) {
+        let note = RaftKv.note(world, node, note);
         (note.code, to_json(world.config(), &note.fields, FieldOrder::ByName))
     }
 

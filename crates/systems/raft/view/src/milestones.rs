@@ -10,7 +10,7 @@ use view_model::Milestone;
 use crate::evidence::evidence;
 use crate::has_raft::{HasRaft, server};
 
-/// See [`system_api::Presentation::milestone`]. Each has the colour of the server's term.
+/// See [`system_api::NoteData::milestone`]. Each has the colour of the server's term.
 #[expect(clippy::wildcard_enum_match_arm, reason = "few notes change what a figure shows")]
 pub fn milestone<T: HasRaft>(
     world: &World<Cluster>,

@@ -33,7 +33,7 @@ pub const fn mark(note: &Note) -> Option<MarkKind> {
 /// A note as data.
 pub fn note<T: HasRaft>(config: &Config, note: &Note) -> NoteData {
     let (code, fields, context) = parts(config, T::raft_config(config), note);
-    NoteData { code, fields, context }
+    NoteData { code, fields, context, ..NoteData::default() }
 }
 
 /// A note's code, its trace fields, and the extra fields that only its sentence needs.

@@ -38,7 +38,7 @@ pub(crate) fn data(config: &Config, note: &Note) -> NoteData {
     if let Some(Datum::Number(us)) = Datum::find(&fields, "duration_us") {
         context.push(("duration", duration(us.unsigned_abs()).into()));
     }
-    NoteData { code, fields, context }
+    NoteData { code, fields, context, ..NoteData::default() }
 }
 
 /// Whether a resync loses writes, and why the holder of an expired key may not know: it is paused, or

@@ -7,9 +7,9 @@ use redis::{Deployment, Disk, Node, Note, Output, ServerNote, Timer};
 use scene::{Panel, Shape, Window};
 use sim::{Event, Link, World};
 use system_api::{
-    AnyState, Cluster, CommandLine, Config, Data, Description, Electorate, Events, Fields, Fuzzing,
-    KeyNotes, LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol, Roster,
-    Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
+    AnyState, Cluster, Config, Data, Description, Electorate, Events, Fields, KeyNotes,
+    LeaderElection, NoteData, Observed, Presentation, Protocol, Roster, Rules, Sentences,
+    SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
 };
 use verify::{Monitor, NamedSystem};
 use view_model::{FactGroup, LaneTerms, MarkKind, MessageView, Milestone, NodeView, RequestEvent};
@@ -31,8 +31,6 @@ impl NamedSystem for Redis {
 }
 
 pub(crate) const SPEC: Spec = Spec {
-    name: "redis",
-    title: "Redis locks",
     texts: Texts {
         epoch_name: "epoch",
         lane_terms: LaneTerms { leader: "master", request: "attempt", ..LaneTerms::DEFAULT },
@@ -59,6 +57,11 @@ pub(crate) const SPEC: Spec = Spec {
     sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::BUG_NOTES },
     key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
     rules: Rules(&[include_str!("rules.txt")]),
+    playground: Some(&crate::playground::PLAYGROUND),
+    command_line: Some(&Redis),
+    fuzzing: system_api::fuzzing_hooks(&Redis),
+    model_checking: Some(&Redis),
+    ..Spec::new("redis", "Redis locks")
 };
 
 impl Protocol for Redis {
@@ -186,22 +189,6 @@ impl Description for Redis {
     fn leader_election(&self, config: &Config) -> Option<&dyn LeaderElection> {
         (nodes::core_config(config).deployment == Deployment::Sentinel).then_some(self)
     }
-
-    fn playground(&self) -> Option<&'static system_api::Playground> {
-        Some(&crate::playground::PLAYGROUND)
-    }
-
-    fn command_line(&self) -> Option<&dyn CommandLine> {
-        Some(self)
-    }
-
-    fn fuzzing(&self) -> Option<&dyn Fuzzing> {
-        system_api::fuzzing_hooks(self)
-    }
-
-    fn model_checking(&self) -> Option<&dyn ModelChecking> {
-        Some(self)
-    }
 }
 
 impl LeaderElection for Redis {
@@ -223,8 +210,9 @@ impl Presentation for Redis {
         messages::data(message.get())
     }
 
-    fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
-        notes::data(config, note.get())
+    fn note(&self, world: &World<Cluster>, _: NodeId, note: &system_api::Note) -> NoteData {
+        let milestone = milestones::of(world, note.get());
+        NoteData { milestone, ..notes::data(world.config(), note.get()) }
     }
 
     fn key_note_values(
@@ -245,15 +233,6 @@ impl Presentation for Redis {
         note: &system_api::Note,
     ) -> Data {
         crate::rules::values(before, node, note.get())
-    }
-
-    fn milestone(
-        &self,
-        world: &World<Cluster>,
-        _: NodeId,
-        note: &system_api::Note,
-    ) -> Option<Milestone> {
-        milestones::of(world, note.get())
     }
 
     fn lasting_state(

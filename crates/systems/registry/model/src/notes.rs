@@ -25,7 +25,7 @@ pub(crate) fn data(config: &Config, note: &Note) -> NoteData {
         drain: format_duration(registry.drain.0),
         bug: config.settings.text(run_format::BUG_KEY),
     };
-    NoteData { code, fields, context }
+    NoteData { code, fields, context, ..NoteData::default() }
 }
 
 pub(crate) const fn behaviour(behaviour: Behaviour) -> &'static str {

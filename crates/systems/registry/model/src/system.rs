@@ -12,9 +12,9 @@ use registry::{
 use scene::{Outcomes, Panel, Shape, Window};
 use sim::{Link, World};
 use system_api::{
-    AnyState, Cluster, CommandLine, Config, Data, Description, Events, Fields, Fuzzing, KeyNotes,
-    LeaderElection, ModelChecking, NoteData, Observed, Presentation, Protocol, ReplicatedLog,
-    Roster, Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
+    AnyState, Cluster, Config, Data, Description, Events, Fields, KeyNotes, LeaderElection,
+    NoteData, Observed, Presentation, Protocol, ReplicatedLog, Roster, Rules, Sentences,
+    SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec,
 };
 use verify::{Monitor, NamedSystem};
 use view_model::{
@@ -40,8 +40,6 @@ impl NamedSystem for Registry {
 }
 
 pub(crate) const SPEC: Spec = Spec {
-    name: "registry",
-    title: "Service registry",
     texts: Texts {
         epoch_name: "term",
         lane_terms: LaneTerms { request: "call", ..LaneTerms::DEFAULT },
@@ -69,6 +67,12 @@ pub(crate) const SPEC: Spec = Spec {
     },
     key_notes: KeyNotes(&[include_str!("key_notes.txt"), raft_view::KEY_NOTES]),
     rules: Rules(&[include_str!("rules.txt"), raft_view::RULES]),
+    playground: Some(&crate::playground::PLAYGROUND),
+    log: Some(&Registry),
+    command_line: Some(&Registry),
+    fuzzing: system_api::fuzzing_hooks(&Registry),
+    model_checking: Some(&Registry),
+    ..Spec::new("registry", "Service registry")
 };
 
 const fn raft_timer(timer: raft::Timer) -> Timer {
@@ -245,26 +249,6 @@ impl Description for Registry {
     fn leader_election(&self, config: &Config) -> Option<&dyn LeaderElection> {
         (nodes::core_config(config).backend == Backend::Consistent).then_some(self)
     }
-
-    fn log(&self) -> Option<&dyn ReplicatedLog> {
-        Some(self)
-    }
-
-    fn model_checking(&self) -> Option<&dyn ModelChecking> {
-        Some(self)
-    }
-
-    fn fuzzing(&self) -> Option<&dyn Fuzzing> {
-        system_api::fuzzing_hooks(self)
-    }
-
-    fn playground(&self) -> Option<&'static system_api::Playground> {
-        Some(&crate::playground::PLAYGROUND)
-    }
-
-    fn command_line(&self) -> Option<&dyn CommandLine> {
-        Some(self)
-    }
 }
 
 impl LeaderElection for Registry {
@@ -300,8 +284,8 @@ impl Presentation for Registry {
         messages::data(from, message.get())
     }
 
-    fn note(&self, config: &Config, note: &system_api::Note) -> NoteData {
-        notes::data(config, note.get())
+    fn note(&self, world: &World<Cluster>, _: NodeId, note: &system_api::Note) -> NoteData {
+        notes::data(world.config(), note.get())
     }
 
     fn key_note_values(

@@ -40,9 +40,9 @@ pub(crate) const fn mark(note: &Note) -> Option<MarkKind> {
     }
 }
 
-/// The code and the fields of a note.
-pub(crate) fn note_data(note: &Note) -> NoteData {
-    let (code, fields, context) = match note {
+/// The code, the fields and the milestone of a note.
+pub(crate) fn note_data(world: &World<Cluster>, node: NodeId, note: &Note) -> NoteData {
+    let (code, fields, mut context) = match note {
         Note::Zab(note) => {
             let (code, fields) = zab_data(note);
             (code, fields, Data::new())
@@ -50,13 +50,14 @@ pub(crate) fn note_data(note: &Note) -> NoteData {
         Note::Server(note) => server_data(note),
         Note::Client(note) => client_data(note),
     };
-    NoteData { code, fields, context }
+    add_context(world, node, note, &mut context);
+    NoteData { code, fields, context, milestone: crate::milestones::of(note), deceived: None }
 }
 
 /// Adds the content of a transaction that is still in the log, and the kind of
 /// recipe that a client runs.
 #[expect(clippy::wildcard_enum_match_arm, reason = "few notes need more context")]
-pub(crate) fn add_context(world: &World<Cluster>, node: NodeId, note: &Note, context: &mut Data) {
+fn add_context(world: &World<Cluster>, node: NodeId, note: &Note, context: &mut Data) {
     match note {
         Note::Zab(ZabNote::Proposed { zxid } | ZabNote::Committed { zxid, .. }) => {
             let found = server(world, node).and_then(|it| crate::log_lookup::txn_at(it, *zxid));

@@ -5,21 +5,20 @@ use protocol::{Micros, NodeId, NodeSet, Process};
 use scene::{Panel, Window};
 use sim::{Choice, Event, Host, Link, Step, World};
 use system_api::{
-    AnyState, Cluster, CommandLine, Config, Data, Description, Epoch, Fields, Fuzzing, KeyNotes,
-    LeaderElection, ModelChecking, Node, NoteData, Observed, Predicate, Presentation, Protocol,
-    ReplicatedLog, Roster, Rules, Sentences, SettingError, Settings, Spec, Status, SystemRef,
-    Texts, TimerSpec, Value,
+    AnyState, Cluster, Config, Data, Description, Epoch, KeyNotes, LeaderElection, Node, NoteData,
+    Observed, Predicate, Presentation, Protocol, ReplicatedLog, Roster, Rules, Sentences,
+    SettingError, Settings, Spec, Status, SystemRef, Texts, TimerSpec, Value,
 };
 use verify::{Monitor, NamedSystem};
 use view_model::{
-    FactGroup, LaneTerms, MarkKind, MenuGroup, MessageView, Milestone, NodeView, RequestEvent,
+    Fact, FactGroup, LaneTerms, MarkKind, MenuGroup, MessageView, NodeView, RequestEvent,
 };
 use zookeeper::{Client, ClientTimer, Code, Message, Note, Op, Output, Server, ServerTimer, Timer};
 
 use crate::observed_state::ObservedState;
 use crate::{
-    actions, bugs, conditions, facts, invariants, messages, milestones, node_view, notes, panels,
-    settings, status, waits,
+    actions, bugs, conditions, facts, invariants, messages, node_view, notes, panels, settings,
+    status, waits,
 };
 
 /// ZooKeeper servers and their clients, with a stream between each pair of nodes.
@@ -106,6 +105,11 @@ pub(crate) const SPEC: Spec = Spec {
     sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::REVEALING_NOTES },
     key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
     rules: Rules(&[include_str!("rules.txt")]),
+    playground: Some(&crate::playground::PLAYGROUND),
+    log: Some(&ZooKeeper),
+    command_line: Some(&ZooKeeper),
+    fuzzing: system_api::fuzzing_hooks(&ZooKeeper),
+    model_checking: Some(&ZooKeeper),
     ..Spec::new("zookeeper", "ZooKeeper")
 };
 
@@ -226,17 +230,6 @@ impl Description for ZooKeeper {
         Some(format!("{} {reason}", world.display_name(*node)))
     }
 
-    fn applies_request(
-        &self,
-        observed: &Observed,
-        output: &system_api::Message,
-        request: (NodeId, u64),
-    ) -> Option<bool> {
-        let Output::Applied { txn, .. } = output.get() else { return Some(false) };
-        let client = ObservedState::from_observed(observed).owner(txn.session);
-        Some(client.map(|client| (client, txn.cxid.0.into())) == Some(request))
-    }
-
     fn request_event(&self, output: &system_api::Message) -> Option<(u64, RequestEvent)> {
         let (cxid, event) = match output.get() {
             // The client library sends this itself, and reports no result.
@@ -269,26 +262,6 @@ impl Description for ZooKeeper {
     fn leader_election(&self, _: &Config) -> Option<&dyn LeaderElection> {
         Some(self)
     }
-
-    fn log(&self) -> Option<&dyn ReplicatedLog> {
-        Some(self)
-    }
-
-    fn playground(&self) -> Option<&'static system_api::Playground> {
-        Some(&crate::playground::PLAYGROUND)
-    }
-
-    fn command_line(&self) -> Option<&dyn CommandLine> {
-        Some(self)
-    }
-
-    fn fuzzing(&self) -> Option<&dyn Fuzzing> {
-        system_api::fuzzing_hooks(self)
-    }
-
-    fn model_checking(&self) -> Option<&dyn ModelChecking> {
-        Some(self)
-    }
 }
 
 impl LeaderElection for ZooKeeper {
@@ -310,6 +283,17 @@ impl ReplicatedLog for ZooKeeper {
         let zab = node.get::<zookeeper::Node>().server().map(Server::zab);
         zab.is_some_and(|zab| zab.leads() && zab.delivered() < zab.log().len())
     }
+
+    fn applies_request(
+        &self,
+        observed: &Observed,
+        output: &system_api::Message,
+        request: (NodeId, u64),
+    ) -> Option<bool> {
+        let Output::Applied { txn, .. } = output.get() else { return Some(false) };
+        let client = ObservedState::from_observed(observed).owner(txn.session);
+        Some(client.map(|client| (client, txn.cxid.0.into())) == Some(request))
+    }
 }
 
 impl Presentation for ZooKeeper {
@@ -321,22 +305,18 @@ impl Presentation for ZooKeeper {
         messages::data(message.get())
     }
 
-    fn inspector_fields(&self, message: &system_api::Message) -> Fields {
-        messages::text_fields(message.get())
-    }
-
-    fn note(&self, _: &Config, note: &system_api::Note) -> NoteData {
-        notes::note_data(note.get())
-    }
-
-    fn add_context(
+    fn message_facts(
         &self,
-        world: &World<Cluster>,
-        node: NodeId,
-        note: &system_api::Note,
-        data: &mut Data,
-    ) {
-        notes::add_context(world, node, note.get(), data);
+        config: &Config,
+        from: NodeId,
+        message: &system_api::Message,
+    ) -> Vec<Fact> {
+        let reworded = messages::text_fields(message.get());
+        system_api::message_facts(config, self.message_data(from, message), reworded)
+    }
+
+    fn note(&self, world: &World<Cluster>, node: NodeId, note: &system_api::Note) -> NoteData {
+        notes::note_data(world, node, note.get())
     }
 
     fn key_note_values(
@@ -357,15 +337,6 @@ impl Presentation for ZooKeeper {
         note: &system_api::Note,
     ) -> Data {
         crate::rules::values(before, node, note.get())
-    }
-
-    fn milestone(
-        &self,
-        _: &World<Cluster>,
-        _: NodeId,
-        note: &system_api::Note,
-    ) -> Option<Milestone> {
-        milestones::of(note.get())
     }
 
     fn mark(&self, note: &system_api::Note) -> Option<MarkKind> {

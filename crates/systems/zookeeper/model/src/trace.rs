@@ -34,8 +34,8 @@ impl Tracer for StateTracer {
         to_json(world, &messages::data(message.get()))
     }
 
-    fn note(&self, world: &World<Cluster>, _: NodeId, note: &Note) -> (&'static str, Json) {
-        let note = notes::note_data(note.get());
+    fn note(&self, world: &World<Cluster>, node: NodeId, note: &Note) -> (&'static str, Json) {
+        let note = notes::note_data(world, node, note.get());
         (note.code, to_json(world, &note.fields))
     }
 

@@ -13,7 +13,7 @@ use crate::workspace::Workspace;
 /// would start it without the slide's script, so the settings stand in for them.
 pub(crate) fn run_buttons(workspace: &Workspace, intent: &Callback<Intent>) -> Html {
     let pane = workspace.pane();
-    let playground = pane.run.system.system.playground();
+    let playground = pane.run.system.system.spec().playground;
     let own_buttons = playground.into_iter().flat_map(|playground| playground.buttons);
     let has_tree = render::tree::panel(&pane.data.frame.scene).is_some();
     let main_view = workspace.session.runs.main_view(pane).filter(|_| has_tree);

@@ -75,7 +75,8 @@ impl Preview {
         let system = catalog::find(&open.system).expect("its playground is open").system;
         let key = hooks(open).key();
         // The playground's settings give the servers their names. They have no spares yet.
-        let settings = system.playground().into_iter().flat_map(|playground| playground.settings);
+        let settings =
+            system.spec().playground.into_iter().flat_map(|playground| playground.settings);
         let mut run = SavedRun::new(&open.system);
         for (key, value) in settings.copied().chain([(key, value.as_str())]) {
             run.config.push(Setting { key: key.to_owned(), value: value.to_owned() });

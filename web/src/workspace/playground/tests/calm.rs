@@ -44,7 +44,7 @@ fn captions_stay_until_read() {
     let mut count = 0;
     let mut hasty = Vec::new();
     for entry in catalog::loaded_systems() {
-        for experiment in entry.system.playground().unwrap().experiments {
+        for experiment in entry.system.spec().playground.unwrap().experiments {
             let link = format!("{}&try={}", catalog::playground::link(entry.name), experiment.id);
             let mut user = User::open(&link);
             user.row(PlaygroundIntent::ShowMe);

@@ -12,7 +12,7 @@ const MEDIAN_S_MAX: f64 = 8.0;
 /// Each experiment, with the name of its system.
 pub(super) fn all() -> impl Iterator<Item = (&'static str, &'static Experiment)> {
     catalog::loaded_systems().flat_map(|entry| {
-        let experiments = entry.system.playground().unwrap().experiments;
+        let experiments = entry.system.spec().playground.unwrap().experiments;
         assert!((4..=7).contains(&experiments.len()), "{}", entry.name);
         experiments.iter().map(|experiment| (entry.name, experiment))
     })

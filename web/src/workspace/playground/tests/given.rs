@@ -26,7 +26,8 @@ impl User {
 #[test]
 fn examples_start_paused_and_survive_start_over() {
     for (system, node, verb) in [("raft", "s1", "Time out"), ("paxos", "c1", "Propose")] {
-        for (_, rows) in catalog::find(system).unwrap().system.given_state().unwrap().examples {
+        for (_, rows) in catalog::find(system).unwrap().system.spec().given_state.unwrap().examples
+        {
             let mut user = User::play(system);
             user.start_from(rows);
             user.assert_waits_in(rows);

@@ -73,7 +73,7 @@ pub(super) fn action_kind(config: &Config, choice: &Choice<Node>) -> Option<Caus
         }
         Choice::Fault(fault) if matches!(**fault, Fault::Drop(_)) => Some(CauseKind::LostMessage),
         Choice::Fault(_) => Some(CauseKind::Fault),
-        Choice::Command(_, command) => match config.system.harmless_command(config, command) {
+        Choice::Command(_, command) => match config.harmless_command(command) {
             Some(_) => Some(CauseKind::Fault),
             None => Some(CauseKind::Command),
         },

@@ -229,7 +229,7 @@ impl Recorder {
         let labelled = fault
             .and_then(affected_message)
             .and_then(|(id, fate)| Some(message_sentence(world, id, &self.label(run, id)?, fate)));
-        let commands = world.config().system.command_line();
+        let commands = world.config().system.spec().command_line;
         let changes_members = matches!((&step.choice, commands), (Choice::Command(_, command), Some(commands)) if commands.changes_members(command));
         Some(Candidate {
             kind,

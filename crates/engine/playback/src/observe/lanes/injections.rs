@@ -15,7 +15,7 @@ pub(super) fn of_step(run: &Run<Cluster>, step: &Step<Node>, earlier: usize) -> 
     let is_fault = match &step.choice {
         Choice::Fault(_) => true,
         // Only a command that makes a node Byzantine has a harmless substitute.
-        Choice::Command(_, command) => config.system.harmless_command(config, command).is_some(),
+        Choice::Command(_, command) => config.harmless_command(command).is_some(),
         Choice::Start(_)
         | Choice::Deliver(_)
         | Choice::Sync(_)
@@ -105,13 +105,11 @@ fn summary(world: &World<Cluster>, fault: &Fault) -> Option<String> {
 fn action_label(world: &World<Cluster>, choice: &Choice<Node>) -> String {
     let config = world.config();
     match choice {
-        Choice::Command(node, command)
-            if config.system.harmless_command(config, command).is_some() =>
-        {
+        Choice::Command(node, command) if config.harmless_command(command).is_some() => {
             format!("{} turns Byzantine", world.display_name(*node))
         }
         Choice::Command(node, command) if !config.roster.is_client(*node) => {
-            let effect = config.system.command_line().and_then(|it| it.effect(command));
+            let effect = config.system.spec().command_line.and_then(|it| it.effect(command));
             let effect = effect.unwrap_or_else(|| {
                 format!("gets “{}”", Sentences::of(world).command_words(*node, choice))
             });

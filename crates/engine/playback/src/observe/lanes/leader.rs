@@ -252,7 +252,7 @@ impl LeaderReader {
     /// Begins, continues or ends the wait for a commit.
     fn track_backlog(&mut self, world: &World<Cluster>) {
         let Some((_, leader)) = self.last.filter(|_| self.has_quorum) else { return };
-        let log = world.config().system.log().zip(world.process(leader));
+        let log = world.config().system.spec().log.zip(world.process(leader));
         let has_uncommitted = log.is_some_and(|(log, process)| log.has_uncommitted(process));
         self.backlog = has_uncommitted.then(|| {
             let known = committed_at(world, leader);
@@ -272,7 +272,7 @@ impl LeaderReader {
 
 /// How many entries a node knows to be committed. None if it is down or has no log.
 fn committed_at(world: &World<Cluster>, node: NodeId) -> Option<u64> {
-    world.config().system.log()?.committed(world.process(node)?)
+    world.config().system.spec().log?.committed(world.process(node)?)
 }
 
 fn epoch(status: &Status) -> u64 {

@@ -47,7 +47,7 @@ impl Counts {
         Self {
             cluster,
             lanes: LaneTracker::new(config),
-            sent: config.system.message_kinds(config).iter().map(|kind| (*kind, 0)).collect(),
+            sent: config.message_kinds().iter().map(|kind| (*kind, 0)).collect(),
             last_latencies: vec![None; nodes * nodes],
             totals: vec![0; config.system.counters(config).len()],
             servers: nodes,

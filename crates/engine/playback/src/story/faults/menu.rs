@@ -177,7 +177,7 @@ impl Faults<'_> {
             self.nodes().map(|(node, _)| node).filter(|it| from.is_none_or(|from| from == *it));
         let mut kinds = Vec::new();
         for sender in senders {
-            for kind in config.system.message_kinds(config) {
+            for kind in config.message_kinds() {
                 if config.system.sends(config, sender, kind) && !kinds.contains(kind) {
                     kinds.push(*kind);
                 }

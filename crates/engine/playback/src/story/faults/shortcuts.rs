@@ -12,7 +12,7 @@ impl Faults<'_> {
     pub fn request_at(&self, node: ActorId) -> Option<Verbs> {
         let (world, leader) = (self.world, NodeId(node));
         let system = world.config().system;
-        let playground = system.playground()?;
+        let playground = system.spec().playground?;
         let button = playground.leader_button?;
         world.process(leader).filter(|_| system.status(world, leader).role == Role::Leader)?;
         let only_leader: NodeSet = [leader].into_iter().collect();

@@ -22,7 +22,7 @@ impl Faults<'_> {
     pub fn verbs(&self, node: ActorId) -> Verbs {
         let (node, system) = (NodeId(node), self.world.config().system);
         let (Some(playground), Some(command_line), Some(group)) =
-            (system.playground(), system.command_line(), self.roster().group(node))
+            (system.spec().playground, system.spec().command_line, self.roster().group(node))
         else {
             return Verbs::default();
         };
@@ -54,7 +54,7 @@ impl Faults<'_> {
 
     /// How many servers are members, and how many could be, if that can change during the run.
     pub fn membership(&self) -> Option<(u64, u64)> {
-        self.world.config().system.playground()?.membership?;
+        self.world.config().system.spec().playground?.membership?;
         Some((members(self.world).count(), self.roster().servers().collect::<NodeSet>().count()))
     }
 
@@ -92,7 +92,7 @@ impl Faults<'_> {
     }
 
     fn member_action(&self, node: NodeId, change: MemberChange) -> Option<MenuAction> {
-        let membership = self.world.config().system.playground()?.membership?;
+        let membership = self.world.config().system.spec().playground?.membership?;
         let verb = match change {
             MemberChange::Add => membership.add,
             MemberChange::Remove => membership.remove,

@@ -277,13 +277,14 @@ impl<'a> Captions<'a> {
         let world = self.playhead.world();
         let config = world.config();
         // Finding a note's code is much cheaper than wording it.
-        let can_be_key_event = |note| {
-            config.system.spec().sentences.can_be_key_event(config.system.note(config, note).code)
+        let can_be_key_event = |node, note| {
+            let code = config.system.note(world, node, note).code;
+            config.system.spec().sentences.can_be_key_event(code)
         };
         let recent = self.playhead.log.newest_first().filter(|it| it.at <= self.playhead.at);
         recent.take(EVENTS_MAX).find_map(|logged| match &logged.kind {
             EventKind::Note(node, note)
-                if self.muted.contains(*node) || !can_be_key_event(*note) =>
+                if self.muted.contains(*node) || !can_be_key_event(*node, *note) =>
             {
                 None
             }

@@ -43,7 +43,7 @@ impl ScriptProgress<'_> {
     /// Whether this choice is a command that changes nothing.
     pub(crate) fn is_read(self, choice: &Choice<Node>) -> bool {
         let Choice::Command(_, command) = choice else { return false };
-        let command_line = self.run.world().config().system.command_line();
+        let command_line = self.run.world().config().system.spec().command_line;
         command_line.is_some_and(|command_line| command_line.is_read(command))
     }
 

@@ -282,5 +282,5 @@ pub(super) fn diagnosis(run: &Run<Cluster>, at_us: u64) -> Option<Finding> {
 /// What the run's problem says has become of it.
 pub(super) fn own_sentence(run: &Run<Cluster>) -> Option<Sentence> {
     let config = run.world().config();
-    config.system.outcome(config, run.observed())
+    (config.system.spec().program?.outcome)(config, run.observed())
 }

@@ -39,7 +39,7 @@ pub fn record_free_run(slide: &mut Slide) -> Result<(), String> {
     let mut ready_us = 0;
     for run in slide.own_runs_mut() {
         let entry = crate::require_system(&run.system)?;
-        ready_us = entry.system.playground().map_or(0, |playground| playground.ready_us);
+        ready_us = entry.system.spec().playground.map_or(0, |playground| playground.ready_us);
         entry.title.clone_into(&mut run.title);
         if crate::open(run)?.faults().membership().is_some() {
             run.presentation.hide.get_or_insert_default().push(Detail::Spares);
@@ -64,7 +64,7 @@ pub fn record_free_run(slide: &mut Slide) -> Result<(), String> {
 
 /// Whether something has been done to the cluster before this start, apart from setting it up.
 fn starts_in_mid_story(run: &SavedRun, start_us: u64) -> bool {
-    let playground = crate::find(&run.system).and_then(|entry| entry.system.playground());
+    let playground = crate::find(&run.system).and_then(|entry| entry.system.spec().playground);
     let ready_us = playground.map_or(0, |playground| playground.ready_us);
     let commands = run.script.iter().filter(|action| !action.command().is_empty());
     commands.filter_map(Action::at_us).any(|at_us| (ready_us..start_us).contains(&at_us))

@@ -37,7 +37,12 @@ pub(super) fn data(config: &Config, note: &MemberNote) -> NoteData {
             let write = written_key(&op.request)
                 .into_iter()
                 .fold(write, |write, key| write.referring_to(Reference::key(key)));
-            return NoteData { code: "applied", fields, context: data! { write: write } };
+            return NoteData {
+                code: "applied",
+                fields,
+                context: data! { write: write },
+                ..NoteData::default()
+            };
         }
         MemberNote::Replied { client, request, result, revision } => {
             let fields = data! {
@@ -56,7 +61,7 @@ pub(super) fn data(config: &Config, note: &MemberNote) -> NoteData {
         MemberNote::Promoted { leases, extension } => {
             let fields = data! { leases: *leases, extension_us: extension.0 };
             let context = data! { extension: format_duration(extension.0) };
-            return NoteData { code: "leases_restarted", fields, context };
+            return NoteData { code: "leases_restarted", fields, context, ..NoteData::default() };
         }
         MemberNote::Demoted { leases } => ("leases_stopped", data! { leases: *leases }),
         MemberNote::Renewed { lease, ttl } => {
