@@ -516,11 +516,10 @@ fn extra_seeds_follow_the_students_own() {
 
 #[test]
 fn grades_use_unseen_seeds_by_default() {
-    let step = ECHO_STEP.replace("config = { servers = 1 }", "");
-    let exercise = format!("exercise = 1\ntitle = 'Lab'\n{step}");
-    // Seed 1, which the student has seen, has three servers.
-    let tuned = ECHO_IF_ALONE.replace("peers.length", "all.length !== 3");
-    let graded = submissions(&class("unseen", &exercise, &[("tuned.js", &tuned)]), "");
+    // It is lucky with seed 1, which the student has seen.
+    let lucky = "let luck; function onRequest(node, r) { luck ??= node.random(); \
+        node.reply(r, { echo: luck < 0.5 ? r.echo : 0 }); }";
+    let graded = submissions(&echo_class("unseen", &[("lucky.js", lucky)]), "");
     assert_eq!(graded[0]["steps"][0]["checks"][0]["failure"]["seed"], 1_000_001);
 }
 

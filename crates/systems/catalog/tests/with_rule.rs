@@ -116,7 +116,8 @@ fn playground_opens_with_every_bug_and_keeps_it() {
 fn rule_is_not_said_to_prevent_what_still_happens() {
     for name in ["same-timeout", "list-then-watch"] {
         let run = with_rule(&scenario(name)).unwrap();
-        assert!(captions(&run)[0].starts_with("With the rule, this does not happen now"), "{name}");
+        let caption = captions(&run)[0];
+        assert!(caption.starts_with("With the rule, this does not happen now"), "{caption}");
     }
     let run = with_rule(&scenario("read-too-early")).unwrap();
     assert!(!captions(&run).concat().contains("s2 may serve the read of s2"));

@@ -168,16 +168,12 @@ fn captions_stop_where_a_bug_changes_the_run() {
     assert!(!kept.is_empty() && kept.len() < written.len() && written.starts_with(&kept));
     assert!(kept.iter().all(|caption| !caption.contains("s3 denies")), "{kept:#?}");
     let end_us = user.0.pane().run.saved.length_us();
-    user.act(|page, fx| page.session.seek(Seek::To(end_us), fx));
-    let text = user.0.caption_row().text;
-    if let CaptionText::Scripted(a, _) = &text {
-        panic!(
-            "DBG {a} {:?} {:?}",
-            user.0.pane().data.frame.narration,
-            user.0.pane().data.frame.stops
-        );
+    // The first seek stops at the violation.
+    for _ in 0..2 {
+        user.act(|page, fx| page.session.seek(Seek::To(end_us), fx));
     }
-    assert!(matches!(text, CaptionText::Event(_)));
+    assert_eq!(user.0.session.at_us(), end_us);
+    assert!(matches!(user.0.caption_row().text, CaptionText::Event(_)));
 
     user.inject_bug(None);
     assert_eq!(user.captions(), written);

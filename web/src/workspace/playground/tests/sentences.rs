@@ -45,7 +45,7 @@ fn election_without_candidates_has_no_leader() {
     let mut visitor = Visitor::new("zookeeper", 0.0);
     visitor.enter("crash c1; crash c2; crash c3");
     visitor.watch(40.0);
-    visitor.assert_count("Nobody leads", 1);
+    visitor.assert_count("No candidate is left", 1);
 }
 
 #[test]
