@@ -89,7 +89,6 @@ pub(crate) enum Command {
         name: Option<String>,
     },
     Exercises(exercises::Options),
-    #[command(alias = "sweep")]
     Fuzz(fuzz::Options),
     Grade(Box<grade::Options>),
     #[command(name = grade::worker::COMMAND, hide = true)]
@@ -97,7 +96,6 @@ pub(crate) enum Command {
     History(history::History),
     CheckHistory(check_history::CheckHistory),
     Replay(replay::Replay),
-    #[command(alias = "search")]
     ModelCheck(Box<model_check::Options>),
     /// Minimise a run that violates an invariant
     ///

@@ -87,31 +87,6 @@ fn rejects_alias_with_stored_name() {
     }
 }
 
-#[test]
-fn commands_and_options_have_aliases() {
-    let bug = catalog::find("paxos").unwrap().bugs[0].name;
-    for (standard, stored) in [
-        ("help fuzz", "help sweep"),
-        ("help model-check", "help search"),
-        ("fuzz paxos --seeds 0..1 --bug BUG", "sweep paxos --seeds 0..1 --flaw BUG"),
-        (
-            "model-check paxos --max-depth 2 --bug BUG --invariant Agreement",
-            "search paxos --max-depth 2 --flaw BUG --promise Agreement",
-        ),
-        (
-            "model-check paxos --max-depth 2 --set bug=BUG",
-            "search paxos --max-depth 2 --set flaw=BUG",
-        ),
-    ] {
-        let [standard, stored] = [standard, stored]
-            .map(|line| stdout_of(&line.replace("BUG", bug).split(' ').collect::<Vec<_>>(), ""));
-        assert_eq!(standard, stored);
-    }
-    for flag in ["--bugs", "--flaws"] {
-        synod(&["fuzz", "paxos", flag, "--bug", bug], "").assert_error("cannot be used with");
-    }
-}
-
 /// The system, the name and the stored form of each invariant in the manual's table.
 fn renamed_invariants() -> Vec<[&'static str; 3]> {
     let manual = include_str!("../../../docs/reference/stored-words.md");

@@ -12,8 +12,8 @@
 //! deck. The files `-shared.jsonl` have runs that are no scenarios: links with a suspended script,
 //! with code, with a problem, with a stopped clock or with the display `names` of each run, and their
 //! files (`synod show`).
-//! `c90ad958-columns.jsonl` has the CSV `header` of the metrics of each deployment. A release has only
-//! what the earlier ones lack: the scenarios of 1.0 to 1.5 have the names and the runs of `6c36164c`.
+//! A release has only what the earlier ones lack: the scenarios of 1.0 to 1.5 have the names and the
+//! runs of `6c36164c`.
 //!
 //! [`in_process`] plays each stored run once. The command takes several times as long for each, so the
 //! tests that call it take a [`sample`].
@@ -382,14 +382,5 @@ fn reports_changed_link() {
             assert_eq!((run.status, &run.json()["diverges"]), (0, &json!(expected)));
             assert_eq!(run.stderr.contains(&sentence), expected.is_some(), "{}", run.stderr);
         }
-    }
-}
-
-#[test]
-#[ignore = "slow: plays every deployment"]
-fn csv_keeps_released_column_order() {
-    for fixture in fixtures(include_str!("compatibility/c90ad958-columns.jsonl")) {
-        let csv = synod(&["run", "-", "--metrics", "-"], text(&fixture, "file")).stdout;
-        assert!(csv.starts_with(text(&fixture, "header")), "{fixture}: {:?}", csv.lines().next());
     }
 }

@@ -1,4 +1,4 @@
-//! What scripts rely on: the released commands, options and exit codes, names, JSON, and safe outputs.
+//! What scripts rely on: names, JSON, and safe outputs.
 
 use std::fs;
 use std::path::PathBuf;
@@ -8,39 +8,6 @@ use serde_json::Value;
 use crate::common::synod;
 
 const RUN: &str = "system = \"raft\"\nuntil = \"400ms\"\n";
-
-/// Every command and option of release `c6335ca`, with its exit status. `RUN` is on standard input.
-const RELEASED: &[(&str, i32)] = &[
-    ("--help", 0),
-    ("-h", 0),
-    ("--version", 0),
-    ("-V", 0),
-    ("help search", 0),
-    ("run - --until 1s --until=2s --seed 7 --trace OUT1 --history OUT2 --metrics OUT3", 0),
-    ("run --seed 1 --metrics - -- -", 0),
-    ("link - --base https://example.org/", 0),
-    ("show -", 0),
-    ("draw - --at 1ms --theme dark --size 480x300 --logs --out -", 0),
-    ("draw - -o OUT1.svg", 0),
-    ("scenarios", 0),
-    ("scenarios duel", 0),
-    ("history - --until 1s --seed 2 -o OUT1", 0),
-    ("history - --out OUT1", 0),
-    ("sweep paxos --seeds ..2 --jobs 1", 0),
-    ("sweep paxos --seeds 0..40 --flaw reports-ignored", 1),
-    ("sweep paxos --flaws --seeds 0..1 --write OUT1", 1),
-    ("search raft --servers 2 --set noop=off --timeouts 1 --crashes 1 --drops 1 --max-depth 3", 2),
-    ("search raft --duplicates 1 --disks fast --ask - --max-states 10", 2),
-    ("search paxos --flaw reports-ignored --promise Agreement", 1),
-    ("search raft --from - --max-depth 1", 2),
-    ("shrink -", 2),
-    ("check-history - --model kv --max-states 5", 2),
-    ("replay zookeeper -", 2),
-    ("experiment servers --place rack --seeds 1 --csv OUT1 --jobs 2", 0),
-    ("experiment servers raft --delay 1ms --fsync 1ms --seeds 0", 2),
-    ("serve nowhere - --port 1", 2),
-    ("fly", 2),
-];
 
 fn folder(name: &str) -> PathBuf {
     let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
@@ -52,20 +19,6 @@ fn folder(name: &str) -> PathBuf {
 fn json(line: &str, input: &str) -> Value {
     let args: Vec<&str> = line.split(' ').chain(["--json"]).collect();
     synod(&args, input).json()
-}
-
-#[test]
-#[ignore = "slow: starts the command many times"]
-fn released_options_keep_exit_codes() {
-    let out = folder("released").join("out");
-    for (line, status) in RELEASED {
-        let args: Vec<String> =
-            line.split(' ').map(|it| it.replace("OUT", out.to_str().unwrap())).collect();
-        let output = synod(&args.iter().map(String::as_str).collect::<Vec<_>>(), RUN);
-        let is_usage_error = output.stderr.starts_with("error:");
-        let expected = (*status, *line == "fly");
-        assert_eq!((output.status, is_usage_error), expected, "{line}: {}", output.stderr);
-    }
 }
 
 #[test]

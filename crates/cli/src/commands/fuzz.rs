@@ -63,10 +63,10 @@ pub(crate) struct Options {
     #[arg(long, value_name = "A..B", value_parser = values::seeds)]
     pub(crate) seeds: Option<Range<u64>>,
     /// Inject this bug
-    #[arg(long, alias = "flaw", value_name = "NAME", conflicts_with_all = ["bugs", "node"])]
+    #[arg(long, value_name = "NAME", conflicts_with_all = ["bugs", "node"])]
     bug: Option<String>,
     /// Inject each bug in turn and fuzz until it violates an invariant; exit status 1 if one is not found
-    #[arg(long, alias = "flaws", conflicts_with = "node")]
+    #[arg(long, conflicts_with = "node")]
     bugs: bool,
     /// Write the report of --bugs to this file
     #[arg(long, value_name = "FILE", requires = "bugs", conflicts_with_all = ["bug", "node"])]

@@ -39,13 +39,13 @@ pub(crate) struct Options {
     #[arg(long, value_name = "NUMBER")]
     servers: Option<String>,
     /// Inject this bug, and use its default bounds
-    #[arg(long = "bug", alias = "flaw", value_name = "NAME")]
+    #[arg(long = "bug", value_name = "NAME")]
     bug: Option<String>,
     /// Any other setting; repeatable
     #[arg(long = "set", value_name = "KEY=VALUE", value_parser = values::setting)]
     settings: Vec<Setting>,
     /// Check only this invariant, such as "Election Safety"
-    #[arg(long, alias = "promise", value_name = "NAME")]
+    #[arg(long, value_name = "NAME")]
     invariant: Option<String>,
     /// Start from the end of this run and use its settings. It must have a stopped clock and no
     /// violation, and its steps do not count toward the bounds

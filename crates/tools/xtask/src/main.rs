@@ -67,7 +67,7 @@ fn dispatch(args: &[&str]) -> TaskResult {
         ["test", options @ ..] => test(check::Tier::Default, options),
         ["build", options @ ..] => build(&addresses(options)?),
         // Scripts of users may still call it by its former name.
-        ["release" | "archive"] => release::release(),
+        ["release"] => release::release(),
         ["notices"] => notices::update(),
         ["bench", "--against", other, words @ ..] => bench::bench(Some(other), words),
         ["bench", words @ ..] if words.iter().all(|word| !word.starts_with('-')) => {
