@@ -27,7 +27,7 @@ pub(crate) struct Host {
     pub(crate) global: Global,
     pub(crate) now: Cell<Clocks>,
     /// The state of the generator.
-    pub(crate) random: Cell<u64>,
+    random: Cell<u64>,
     pub(crate) step: RefCell<Step>,
     pub(crate) disk: RefCell<Disk>,
     pub(crate) journal: RefCell<Journal>,

@@ -107,11 +107,11 @@ fn inconsistent_order_still_permutes() {
     assert_eq!(lines(&on_start(body)), [""; 0]);
 }
 
-/// Stored runs depend on it.
+/// Node.js gives this order if its `Math.random` returns the same numbers.
 #[test]
-fn shuffle_keeps_its_order() {
+fn shuffle_matches_node() {
     let shuffle = "[...'abcdefgh'].sort(() => Math.random() - 0.5).join(''), Math.random()";
-    assert_eq!(value(shuffle), "cdaefghb 0.54828741659996");
+    assert_eq!(value(shuffle), "fecbdagh 0.879613697627817");
 }
 
 #[test]

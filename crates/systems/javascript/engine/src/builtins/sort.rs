@@ -6,7 +6,6 @@
 use boa_engine::object::builtins::JsArray;
 use boa_engine::{Context, JsArgs, JsObject, JsResult, JsValue};
 
-use crate::host::Host;
 use crate::inspect::describe;
 use crate::native::{key, length, methods, type_error};
 
@@ -84,26 +83,16 @@ fn sort_by(
     compare: &JsObject,
     context: &mut Context,
 ) -> JsResult<Vec<JsValue>> {
-    let host = Host::of(context);
-    let (random, work) = (host.random.get(), host.step.borrow().work.done);
-    let is_shuffle = || host.random.get() != random;
-    let mut order = |a: &JsValue, b: &JsValue| {
-        compare.call(&JsValue::undefined(), &[a.clone(), b.clone()], context)?.to_number(context)
-    };
     // Node.js asks only whether the later value is less, so `a > b` as a comparator sorts nothing.
-    let mut follows = |a: &JsValue, b: &JsValue| Ok(!is_shuffle() && order(b, a)? < 0.0);
-    let sorted = if values.len() < SHORT {
-        insertion_sort(values.clone(), &mut follows)?
-    } else {
-        merge_sort(values.clone(), &mut follows)?
+    let mut follows = |a: &JsValue, b: &JsValue| {
+        let order = compare.call(&JsValue::undefined(), &[b.clone(), a.clone()], context)?;
+        Ok(order.to_number(context)? < 0.0)
     };
-    if !is_shuffle() {
-        return Ok(sorted);
+    if values.len() < SHORT {
+        insertion_sort(values, &mut follows)
+    } else {
+        merge_sort(values, &mut follows)
     }
-    // Any order is right for a shuffle, and stored runs depend on this one.
-    host.random.set(random);
-    host.step.borrow_mut().work.done = work;
-    merge_sort(values, &mut |a, b| Ok(order(a, b)? > 0.0))
 }
 
 /// Takes the run with which the values begin, and inserts the others by binary search.

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use boa_engine::ast::declaration::Binding;
 use boa_engine::ast::function::{ClassElement, FunctionBody};
 use boa_engine::ast::property::PropertyName;
 use boa_engine::ast::visitor::{VisitWith, Visitor};
@@ -96,16 +95,6 @@ impl<'ast> Visitor<'ast> for Counters<'_> {
             Statement::DoWhileLoop(it) => self.count_condition(it.cond())?,
             Statement::ForLoop(_) | Statement::ForInLoop(_) | Statement::ForOfLoop(_) => {
                 self.for_loops += 1;
-            }
-            // This is no call, but stored runs count it as one.
-            Statement::Try(it) => {
-                if let Some(binding) = it.catch().and_then(|it| it.parameter()) {
-                    let last = match binding {
-                        Binding::Identifier(name) => self.tree.token(name)?,
-                        Binding::Pattern(pattern) => self.tree.extent_of_span(pattern)?.last,
-                    };
-                    self.edits.wrap(Extent::token(last + 2), "", &format!("{COUNT_CALL}();"));
-                }
             }
             _ => {}
         }
