@@ -60,7 +60,7 @@ async function crashLeader(name) {
   await synod.open(`#scenario=${name}`);
   await synod.pause();
   // A scenario may open at an earlier caption. The second press jumps to the pause point.
-  for (let presses = 0; presses < 2 && synod.state().frame.beat === null; presses += 1) {
+  for (let presses = 0; presses < 2 && synod.state().frame.scripted_stop === null; presses += 1) {
     press("PageDown");
     await nextFrame();
   }

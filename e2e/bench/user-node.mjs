@@ -46,7 +46,7 @@ async function editHeartbeat(intervalMs) {
   editor.value = editor.value.replace(/HEARTBEAT_MS = \d+/, `HEARTBEAT_MS = ${intervalMs}`);
   const startedMs = performance.now();
   editor.dispatchEvent(new Event("input", { bubbles: true }));
-  const isShown = ({ digest, travelling, step }) => digest !== before && !travelling && step > 0;
+  const isShown = ({ digest, is_seeking, step }) => digest !== before && !is_seeking && step > 0;
   do {
     await new Promise(requestAnimationFrame);
   } while (!isShown(window.synod.state()));

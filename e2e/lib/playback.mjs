@@ -8,9 +8,9 @@ export const QUESTION_DEBOUNCE_MS = 600;
 /** Waits until the run neither plays nor seeks. If the clock can skip, it plays at about ten frames a second of that clock. */
 export function stopped(page) {
   return page.waitForFunction(() => {
-    const { playing, travelling } = window.synod.state();
+    const { playing, is_seeking } = window.synod.state();
     window.skipTime?.(playing ? 80 : 0);
-    return !playing && !travelling;
+    return !playing && !is_seeking;
   });
 }
 

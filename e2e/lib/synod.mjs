@@ -179,7 +179,7 @@ export async function hasStarted(page) {
   const settled = () => {
     const { synod, parts } = document.documentElement.dataset;
     // There is no state while the program is in a call, such as the one that opens the speaker window.
-    const isIdle = () => window.synod.state()?.travelling === false && !window.pendingDownloads;
+    const isIdle = () => window.synod.state()?.is_seeking === false && !window.pendingDownloads;
     return (parts !== undefined && window.synod !== undefined && isIdle()) || synod === "failed";
   };
   await page.waitForFunction(settled, null, { timeout: TIMEOUT_MS, polling: 50 }).catch(() => {

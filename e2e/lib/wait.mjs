@@ -101,7 +101,7 @@ async function settle(page) {
       const isMoving = document.querySelector(".is-moving") !== null;
       // The move then takes a few long frames.
       window.skipTime?.(isMoving ? 25 : 0);
-      return isMoving || window.synod?.state().travelling;
+      return isMoving || window.synod?.state().is_seeking;
     };
     const deadline = Date.now() + timeoutMs;
     do {

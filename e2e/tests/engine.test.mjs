@@ -98,11 +98,11 @@ test("the second run of a comparison offers its own code", async () => {
   await openAndRun(page, first);
   await api(page).open(first + second);
   await api(page).seek(50_000);
-  assert.equal((await api(page).state()).beside.position.step, 0);
+  assert.equal((await api(page).state()).other_frame.position.step, 0);
   await page.getByText("Read the code").click();
   assert.match(await page.locator(".held-card pre").innerText(), /Second/);
   await pressRun(page);
-  await eventually.ok(async () => (await api(page).state()).beside.position.step > 0);
+  await eventually.ok(async () => (await api(page).state()).other_frame.position.step > 0);
   await page.done();
 });
 
@@ -158,9 +158,9 @@ test("runaway code ends with a message, and other code then has its native diges
   for (const [statement, message] of cases) {
     await openAndRun(page, runFile(`function onStart(node) {\n  if (node.id === "s1") ${statement}\n}`));
     await api(page).seek(1_000);
-    const { announced } = (await api(page).state()).frame;
-    assert.match(announced?.words ?? "no violation", /^s1 /, statement);
-    assert.match(announced.words, message);
+    const { reported } = (await api(page).state()).frame;
+    assert.match(reported?.evidence ?? "no violation", /^s1 /, statement);
+    assert.match(reported.evidence, message);
   }
   assert.equal(await page.locator("#app b", { hasText: /^bold$/ }).count(), 0, "what the code throws stays text");
   await assertNativeDigests(page);
@@ -182,7 +182,7 @@ test("playback of slow code returns to the browser after every few steps", async
   });
   assert.ok(0 < Math.max(...stepsInFrames) && Math.max(...stepsInFrames) < 20, `${stepsInFrames}`);
   await page.keyboard.press("Escape");
-  await eventually.equal(async () => (await api(page).state()).travelling, false);
+  await eventually.equal(async () => (await api(page).state()).is_seeking, false);
   await page.done();
 });
 
@@ -205,6 +205,6 @@ test("a machine that sleeps during a step does not stop the code", async () => {
   await openAndRun(page, runFile(code, 'workload = "election"\nprogress = "off"'));
   await api(page).seek(1_000_000);
   await eventually.ok(() => page.evaluate(() => window.hasSlept));
-  assert.equal((await api(page).state()).frame.announced?.words, undefined);
+  assert.equal((await api(page).state()).frame.reported?.evidence, undefined);
   await page.done();
 });

@@ -51,7 +51,7 @@ for (const name of pick(["old-term-entry-broken.toml"], ["first-election.toml", 
     await isQuiet(page);
 
     page = await open(`${server.url}#${fragment.replace(/^#/, "")}`);
-    await page.waitForFunction(() => !window.synod.state().travelling, null, { timeout: TIMEOUT_MS });
+    await page.waitForFunction(() => !window.synod.state().is_seeking, null, { timeout: TIMEOUT_MS });
     assert.equal(await api(page).digest(), digest, "from its link");
     await isQuiet(page);
   });

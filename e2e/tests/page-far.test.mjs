@@ -42,7 +42,7 @@ test("a system is chosen by keyboard; its run plays, steps back, and is shared w
   assert.equal(refused.ok, false);
   assert.equal((await state()).frame.faults.length, 1);
   const other = await synod.openPage({ hash: await link(true) });
-  await other.waitForFunction(() => window.synod.state().at_us > 3e6 && !window.synod.state().travelling);
+  await other.waitForFunction(() => window.synod.state().at_us > 3e6 && !window.synod.state().is_seeking);
   assert.equal(await api(other).digest(), next, "the link replays it");
   assert.equal((await api(other).state()).playing, false, "it is paused there");
   await eventually.equal(() => shown(other), "zookeeper");

@@ -28,9 +28,9 @@ async function tabTo(page, text) {
 
 const atPausePointOrViolation = (page) =>
   page.waitForFunction(() => {
-    const { playing, travelling, frame } = window.synod.state();
+    const { playing, is_seeking, frame } = window.synod.state();
     window.skipTime?.(playing ? 80 : 0);
-    return !playing && !travelling && (frame.beat !== null || frame.breach !== null);
+    return !playing && !is_seeking && (frame.scripted_stop !== null || frame.violation !== null);
   });
 
 async function openFromGallery(title, options) {
@@ -49,8 +49,8 @@ const question = (page) => page.evaluate(() => document.querySelector(".question
 test("with a bug: the page names the bug, stops at the violation, and names the invariant", async () => {
   const page = await openFromGallery("Figure 8: committed too early", { size: SIZES.tablet });
   await eventually.match(() => page.textContent(".bug-badge"), /^Injected bug: /);
-  const { lamps } = (await api(page).state()).frame;
-  await eventually.equal(() => page.textContent("#invariants-button .badge-text"), `${lamps.length} invariants hold`);
+  const { invariants: statuses } = (await api(page).state()).frame;
+  await eventually.equal(() => page.textContent("#invariants-button .badge-text"), `${statuses.length} invariants hold`);
   assert.equal(await page.locator(".violation").count(), 0);
   await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "1/4×" });
   // The scenario waits at its first caption, which is no pause point.
@@ -59,7 +59,7 @@ test("with a bug: the page names the bug, stops at the violation, and names the 
   for (let stops = 0; stops < 40; stops += 1) {
     await atPausePointOrViolation(page);
     const { frame } = await api(page).state();
-    if (frame.breach !== null) {
+    if (frame.violation !== null) {
       break;
     }
     if ((await question(page)) === "") {
@@ -76,13 +76,13 @@ test("with a bug: the page names the bug, stops at the violation, and names the 
       });
       answers += 1;
     }
-    await page.waitForFunction((beat) => window.synod.state().frame.beat !== beat, frame.beat);
+    await page.waitForFunction((beat) => window.synod.state().frame.scripted_stop !== beat, frame.scripted_stop);
   }
   assert.ok(answers >= 1, "a question came before the violation");
-  const { breach: violation, lamps: invariants } = (await api(page).state()).frame;
-  await eventually.match(() => page.textContent(".violation"), new RegExp(violation.promise));
-  const violated = invariants.filter((it) => it.state === "Broken").map((it) => it.name);
-  assert.ok(violated.includes(violation.promise));
+  const { violation, invariants } = (await api(page).state()).frame;
+  await eventually.match(() => page.textContent(".violation"), new RegExp(violation.invariant));
+  const violated = invariants.filter((it) => it.state === "Violated").map((it) => it.name);
+  assert.ok(violated.includes(violation.invariant));
   await page.press("#invariants-button", "Enter");
   const first = page.locator(".invariant:visible").first();
   await eventually.match(() => first.textContent(), new RegExp(`violated: ${violated[0]}`), "a violated invariant is listed first");

@@ -99,7 +99,7 @@ for (const system of pick(["raft", "zookeeper"], SYSTEMS)) {
       await page.click("#do-gallery");
       await pressAndPause(page, `.gallery-card >> nth=${scenario}`);
       const title = await page.textContent("h1");
-      const count = (await api(page).state()).frame.plan.filter((it) => it.beat).length;
+      const count = (await api(page).state()).frame.script.filter((it) => it.scripted_stop).length;
       assert.ok(count > 0, `${title} has pause points`);
       // The stage changes only with the view: a tree, the cluster with its logs, or the sequence diagram.
       const stages = { tree: new Set(), cluster: new Set(), sequence: new Set() };

@@ -30,8 +30,8 @@ for (const names of inGroups(pick(SAMPLE.map((name) => `${name}.toml`), SCENARIO
       assert.deepEqual(await openPaused(text), { ok: true, error: null }, name);
       await arrive(seek, untilUs);
       assert.equal(await here(), digest, `${name}, forward`);
-      const { lamps: invariants, skipped } = (await state()).frame;
-      const violated = invariants.filter((it) => it.state === "Broken").map((it) => it.name);
+      const { invariants, skipped } = (await state()).frame;
+      const violated = invariants.filter((it) => it.state === "Violated").map((it) => it.name);
       const expected = expect.replace(/^violates /, "");
       assert.ok(expect === "holds" ? violated.length === 0 : violated.includes(expected), `${name}: ${expect}, but ${violated}`);
       assert.deepEqual(skipped, [], name);

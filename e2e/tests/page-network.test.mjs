@@ -61,7 +61,7 @@ test("a run plays until a leader is elected", async () => {
   await api(page).seek(0);
   await page.keyboard.press("u");
   await page.getByRole("button", { name: /leader is elected/ }).press("Enter");
-  await page.waitForFunction(() => !window.synod.state().travelling);
+  await page.waitForFunction(() => !window.synod.state().is_seeking);
   const state = await api(page).state();
   const hasLeader = state.frame.scene.actors.some((actor) => actor.role === "Leader");
   assert.ok(hasLeader && !state.playing && state.at_us > 0, JSON.stringify(state.frame.narration));
@@ -79,7 +79,7 @@ test("the page waits for a violation that never occurs, until Escape is pressed"
     await page.waitForSelector("text=Press Esc to stop");
     await page.keyboard.press("Escape");
   });
-  await page.waitForFunction(() => !window.synod.state().travelling);
+  await page.waitForFunction(() => !window.synod.state().is_seeking);
   const { at_us: at } = await api(page).state();
   assert.ok(at < 600_000_000, `${at}`);
   await page.done();

@@ -79,9 +79,9 @@ test("a comparison of the gallery opens with both runs, and shows their failover
   await page.waitForSelector(".picture.is-pair");
   await api(page).pause();
   await api(page).seek(3_000_000);
-  const { frame, beside } = await api(page).state();
+  const { frame, other_frame } = await api(page).state();
   assert.equal(beside.position.at_us, 3_000_000);
-  assert.ok(frame.metrics.leader.changes === 1 && beside.metrics.leader.changes === 1);
+  assert.ok(frame.metrics.leader.changes === 1 && other_frame.metrics.leader.changes === 1);
   await openTab(page, "metrics");
   await page.waitForSelector("#no-differences");
   await page.click("#run-seeds");

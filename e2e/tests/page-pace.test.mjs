@@ -64,8 +64,8 @@ const timed = (page) =>
 const rests = (page, untilUs) =>
   page.waitForFunction(
     (end) => {
-      const { playing, travelling, at_us: at } = window.synod.state();
-      return (!playing && !travelling) || at >= end;
+      const { playing, is_seeking, at_us: at } = window.synod.state();
+      return (!playing && !is_seeking) || at >= end;
     },
     untilUs,
     { timeout: 120000, polling: 50 },
@@ -73,13 +73,13 @@ const rests = (page, untilUs) =>
 
 /** Fails unless each planned sentence that is over was shown whole until it could be read. */
 async function wasRead(page, title) {
-  const { plan } = (await api(page).state()).frame;
+  const { script: plan } = (await api(page).state()).frame;
   const sentences = await page.evaluate(() => window.sentences);
   const told = plan.filter((planned) => planned.caption !== "" && planned.state.Done !== undefined).slice(0, -1);
-  for (const { caption, beat } of told) {
+  for (const { caption, scripted_stop } of told) {
     const shown = sentences.find((sentence) => sentence.text === caption);
     // At a pause point, the reader decides how long the sentence is shown.
-    const needed = beat ? 0 : Math.max(1500, (caption.length / 15) * 1000);
+    const needed = scripted_stop ? 0 : Math.max(1500, (caption.length / 15) * 1000);
     assert.ok(shown, `${title}: "${caption}" was never shown`);
     assert.ok(shown.ms >= needed - 3 * FRAME_MS, `${title}: "${caption}" was shown for ${shown.ms} of ${needed} ms`);
     assert.ok(shown.whole, `${title}: "${caption}" was cut off`);

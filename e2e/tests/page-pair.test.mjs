@@ -45,8 +45,8 @@ async function toggleBoth(page) {
 }
 
 const times = async (page) => {
-  const { at_us, beside } = await api(page).state();
-  return [at_us, beside.position.at_us];
+  const { at_us, other_frame } = await api(page).state();
+  return [at_us, other_frame.position.at_us];
 };
 
 test("Raft and Multi-Paxos go through a crash and a partition, and their metrics agree with their traces", async () => {
@@ -89,8 +89,8 @@ test("a fault can stay on one side, and an unknown command changes nothing on th
   const page = await compared("pbft");
   const { seek, inject, state } = api(page);
   const crashed = async () => {
-    const { frame, beside } = await state();
-    return [frame, beside].map(({ scene }) => scene.actors.filter(({ life }) => life === "Crashed").map(({ name }) => name));
+    const { frame, other_frame } = await state();
+    return [frame, other_frame].map(({ scene }) => scene.actors.filter(({ lifecycle }) => lifecycle === "Crashed").map(({ name }) => name));
   };
   await seek(1_000_000);
   await inject("crash s2");
@@ -103,7 +103,7 @@ test("a fault can stay on one side, and an unknown command changes nothing on th
   await inject("s1 lie silent");
   await eventually.match(() => page.textContent(".notices"), /^Not applied to Raft: /);
   await page.click("#do-alone");
-  assert.equal((await state()).beside, undefined);
+  assert.equal((await state()).other_frame, undefined);
   await eventually.equal(() => page.inputValue(".crumb-system"), "pbft", "the selected run stays");
   await page.done();
 });
@@ -134,8 +134,8 @@ test("both play on one clock, and the first difference is found", async () => {
 test("the live region names both runs, each with its latest event", async () => {
   const page = await compared("multipaxos");
   await api(page).seek(1_500_000);
-  const { frame, beside } = await api(page).state();
-  const [one, other] = [frame, beside].map(({ narration }) => narration.headline);
+  const { frame, other_frame } = await api(page).state();
+  const [one, other] = [frame, other_frame].map(({ narration }) => narration.headline);
   assert.ok(one !== "" && other !== "" && one !== other, `${one} and ${other}`);
   const expected = `Raft: ${one} Multi-Paxos: ${other}`;
   await eventually.equal(async () => (await page.textContent(".page > [role=status]")).slice(0, expected.length), expected);
@@ -180,13 +180,13 @@ test("a one-way cut reaches both runs, and a fault of one message only its own",
   const page = await compared("multipaxos");
   const { inject, state, step } = api(page);
   await inject("cut s1 > s2");
-  const { frame, beside } = await state();
-  assert.deepEqual([frame, beside].map(({ scene }) => scene.links.map((link) => link.state)), [["CutOneWay"], ["CutOneWay"]]);
+  const { frame, other_frame } = await state();
+  assert.deepEqual([frame, other_frame].map(({ scene }) => scene.links.map((link) => link.state)), [["CutOneWay"], ["CutOneWay"]]);
   while ((await state()).frame.scene.packets.length === 0) {
     await step();
   }
   assert.ok((await inject(`hold ${(await state()).frame.scene.packets[0].id}`)).ok);
-  assert.ok((await state()).beside.scene.packets.every((packet) => packet.fate !== "Held"));
+  assert.ok((await state()).other_frame.scene.packets.every((packet) => packet.delivery !== "Held"));
   assert.doesNotMatch(await page.textContent(".notices"), /Not applied/);
   await page.done();
 });

@@ -86,9 +86,9 @@ test("the model check finds the bug that needs three ballots, states its bounds,
   await page.waitForSelector("text=Safe proposals is violated");
   await eventually.match(() => page.textContent(".model-check-progress"), /Each fsync completes before any other event/);
   await page.getByRole("button", { name: "Open the counterexample" }).press("Enter");
-  await page.waitForFunction(() => window.synod.state().frame.plan.length > 0);
+  await page.waitForFunction(() => window.synod.state().frame.script.length > 0);
   await api(page).seek(60000000);
-  assert.equal((await api(page).state()).frame.breach.promise, "Safe proposals");
+  assert.equal((await api(page).state()).frame.violation.invariant, "Safe proposals");
   await eventually.equal(async () => (await rows(page)).filter((row) => row !== "").length, 3);
   await page.done();
 });

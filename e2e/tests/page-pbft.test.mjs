@@ -33,7 +33,7 @@ patience = "200ms"`);
 /** The invariants that are violated. */
 async function violated(page) {
   const { frame } = await api(page).state();
-  return frame.lamps.filter((invariant) => invariant.state === "Broken").map((invariant) => invariant.name);
+  return frame.invariants.filter((invariant) => invariant.state === "Violated").map((invariant) => invariant.name);
 }
 
 const text = (page, selector) => page.evaluate((found) => document.querySelector(found)?.innerText ?? "", selector);

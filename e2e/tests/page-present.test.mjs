@@ -129,7 +129,7 @@ test("in an old link the first arrow steps one event, and offers a choice that i
   await isReady(page);
   await page.keyboard.press("ArrowLeft");
   const { frame } = await api(page).state();
-  assert.ok(Number.isInteger(frame.beat) && frame.position.step < step, "it is at an earlier stop");
+  assert.ok(Number.isInteger(frame.scripted_stop) && frame.position.step < step, "it is at an earlier stop");
   await page.done();
 });
 

@@ -29,14 +29,14 @@ test("a vote that is sent before it is durable gives two leaders: the counterexa
   await search(page, { bug: "vote-not-durable", invariant: "Election Safety" });
   await page.waitForSelector("text=Election Safety is violated");
   await page.getByRole("button", { name: "Open the counterexample" }).press("Enter");
-  await page.waitForFunction(() => window.synod.state().frame.plan.length > 0);
+  await page.waitForFunction(() => window.synod.state().frame.script.length > 0);
   const { frame } = await api(page).state();
-  assert.ok(frame.plan.length <= 15 && frame.plan.every((action) => action.beat && action.caption), JSON.stringify(frame.plan));
-  assert.match(frame.flaw.name, /vote-not-durable/);
+  assert.ok(frame.script.length <= 15 && frame.script.every((action) => action.scripted_stop && action.caption), JSON.stringify(frame.script));
+  assert.match(frame.bug.name, /vote-not-durable/);
   let violated = [];
-  for (let point = 0; point < frame.plan.length; point += 1) {
+  for (let point = 0; point < frame.script.length; point += 1) {
     await jumpToPausePoint(page);
-    violated = (await api(page).state()).frame.lamps.filter((it) => it.state === "Broken").map((it) => it.name);
+    violated = (await api(page).state()).frame.invariants.filter((it) => it.state === "Violated").map((it) => it.name);
   }
   assert.ok(violated.includes("Election Safety"), `${violated}`);
   const reader = await synod.openPage({ hash: await api(page).link(true) });
@@ -54,13 +54,13 @@ test("another system is checked in the same dialog, and the counterexample uses 
   await search(page, { bug: "global-sequence", invariant: "Sequence numbers" });
   await page.waitForSelector("text=Sequence numbers is violated");
   await page.getByRole("button", { name: "Open the counterexample" }).press("Enter");
-  await page.waitForFunction(() => window.synod.state().frame.plan.length > 0);
-  const { plan } = (await api(page).state()).frame;
+  await page.waitForFunction(() => window.synod.state().frame.script.length > 0);
+  const { script: plan } = (await api(page).state()).frame;
   assert.ok(plan.some((action) => /create -s/.test(JSON.stringify(action))), JSON.stringify(plan));
   let violated = [];
   for (let point = 0; point < plan.length; point += 1) {
     await jumpToPausePoint(page);
-    violated = (await api(page).state()).frame.lamps.filter((it) => it.state === "Broken").map((it) => it.name);
+    violated = (await api(page).state()).frame.invariants.filter((it) => it.state === "Violated").map((it) => it.name);
   }
   assert.deepEqual(violated, ["Sequence numbers"]);
   await page.done();

@@ -262,8 +262,8 @@ test("both runs of a comparison open at their shared step", async () => {
   const page = await synod.openPage({ hash: "scenario=leader-failover" });
   await api(page).pause();
   const positions = async (page) => {
-    const { frame, beside } = await api(page).state();
-    return [frame, beside].map(({ position }) => [position.step, position.digest]).sort();
+    const { frame, other_frame } = await api(page).state();
+    return [frame, other_frame].map(({ position }) => [position.step, position.digest]).sort();
   };
   await betweenFrames(page, async () => {
     await api(page).seek(0);

@@ -36,7 +36,7 @@ say = "The leader crashes."
 beat = true
 `;
 
-const pausePoint = (page) => api(page).state().then((state) => state.frame.beat);
+const pausePoint = (page) => api(page).state().then((state) => state.frame.scripted_stop);
 
 async function lesson(options) {
   const page = await synod.openPage(options);
@@ -76,7 +76,7 @@ test("the run plays visibly to a pause point, and a second press jumps there", a
   await betweenFrames(page, async () => {
     await page.keyboard.press("PageDown");
     const began = await api(page).state();
-    assert.ok(began.playing && began.frame.beat === null, JSON.stringify([began.playing, began.frame.beat]));
+    assert.ok(began.playing && began.frame.scripted_stop === null, JSON.stringify([began.playing, began.frame.scripted_stop]));
     await page.evaluate(() => window.passFrame());
     assert.ok((await api(page).state()).at_us > began.at_us, "it moves");
     await page.keyboard.press("PageDown");
@@ -84,7 +84,7 @@ test("the run plays visibly to a pause point, and a second press jumps there", a
   });
   await stopped(page);
   const { playing, frame } = await api(page).state();
-  assert.deepEqual([playing, frame.beat], [false, 0]);
+  assert.deepEqual([playing, frame.scripted_stop], [false, 0]);
   await page.done();
 });
 
@@ -254,7 +254,7 @@ test("manual faults are recorded as a scenario that replays identically", async 
   await seek(1_700_000);
   const here = (await state()).frame;
   assert.deepEqual(here.scene, there.scene);
-  assert.deepEqual(here.plan.filter((plan) => plan.words).length, 2);
+  assert.deepEqual(here.script.filter((action) => action.command).length, 2);
   assert.equal((await open(text)).ok, true);
   await page.done();
 });

@@ -161,7 +161,7 @@ test("a link made at a question opens at that question", async () => {
   const asked = await page.textContent(".question .headline");
   const other = await synod.openPage({ hash: await api(page).link(true) });
   await eventually.equal(() => other.textContent(".question .headline"), asked);
-  assert.equal((await api(other).state()).frame.beat, (await api(page).state()).frame.beat);
+  assert.equal((await api(other).state()).frame.scripted_stop, (await api(page).state()).frame.scripted_stop);
   await other.done();
   await page.done();
 });

@@ -184,7 +184,7 @@ test("the run with a problem, and the width of the workbench, that c3476a0c stor
   const page = await openReleased({ ...problem, hash: "" }, { mayHaveRunCode: false });
   await pressRun(page);
   await eventually.equal(() => api(page).digest(), problem.digest);
-  assert.ok((await api(page).state()).frame.lamps.some((invariant) => invariant.name === "Monotonic Level"));
+  assert.ok((await api(page).state()).frame.invariants.some((invariant) => invariant.name === "Monotonic Level"));
   assert.equal(await page.getAttribute("#resize-workbench", "aria-valuenow"), problem.width);
   await page.done();
 });

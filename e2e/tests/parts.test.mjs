@@ -196,7 +196,7 @@ test("a link in the address bar and the gallery wait for their parts", async () 
   await page.keyboard.press("g");
   await page.click(".gallery-systems >> text=Side by side");
   await page.locator(".gallery-card").first().click();
-  await eventually.ok(async () => (await api(page).state()).beside);
+  await eventually.ok(async () => (await api(page).state()).other_frame);
   await page.done();
 });
 

@@ -14,7 +14,8 @@ use crate::session::intervention::Intervention;
 use crate::ui::effect::Effects;
 use crate::workspace::Workspace;
 
-/// The result of `synod.state()`. Its field names are a public interface.
+/// The result of `synod.state()`. The manual names what programs may rely on, and the rest is for
+/// the browser tests and the benchmarks.
 #[derive(Serialize)]
 struct State {
     at_us: u64,
@@ -22,21 +23,15 @@ struct State {
     /// The furthest time that the run was played to.
     tip_us: u64,
     playing: bool,
-    #[serde(rename = "travelling")]
     is_seeking: bool,
-    /// Simulated seconds per real second.
-    speed: f64,
     digest: String,
     /// How long the script of the last frame ran.
     frame_ms: f64,
-    /// Always `there`. It is kept for scripts that wait for this value before they start.
-    #[serde(rename = "annex")]
-    ready_marker: &'static str,
     /// The subjects in the spotlight of the active run, as in the attribute `data-subject`.
     spotlight: Vec<String>,
     frame: Frame,
     /// The frame of the other run of a comparison.
-    #[serde(rename = "beside", skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     other_frame: Option<Frame>,
 }
 
@@ -49,10 +44,8 @@ impl State {
             tip_us: position.tip_us,
             playing: session.player.is_playing(),
             is_seeking: session.player.pending_seek.is_some(),
-            speed: session.player.current_speed(),
             digest: position.digest,
             frame_ms: app.browser.frames.last_duration_ms,
-            ready_marker: "there",
             spotlight: session
                 .runs
                 .active

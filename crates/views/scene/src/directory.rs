@@ -15,7 +15,6 @@ pub struct DirectoryEntry {
     #[serde(skip)]
     pub shown_name: String,
     /// The recorded status: `passing`. May be empty.
-    #[serde(rename = "word")]
     pub status: &'static str,
     /// The colour of the status. Where space is short, a [`Tone::Good`] status is omitted.
     pub tone: Tone,

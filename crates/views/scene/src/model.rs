@@ -1,7 +1,7 @@
 //! The data model of a scene: actors, packets, links and panels.
 //!
 //! It has no colours or positions: a theme maps each [`Tone`] to a colour, and `layout` computes
-//! the positions. `window.synod.state()` exposes scenes, so serialised names must not change.
+//! the positions. The manual names `packets` and `backlogs` as members of `window.synod.state()`.
 
 mod logs;
 mod tree;
@@ -41,7 +41,6 @@ pub struct Scene {
     /// their clients.
     pub tiers: Vec<Tier>,
     /// The pairs of nodes that communicate, lower id first. Only these have a line while idle.
-    #[serde(rename = "wires")]
     pub channels: Vec<(ActorId, ActorId)>,
     /// Messages in flight, held or about to be lost, ordered by id. Only the first few of a backlog
     /// are listed.
@@ -64,7 +63,6 @@ pub struct Scene {
     /// The latency of every link if any has its own, and otherwise only of those that are clogged.
     pub latencies: Vec<Latency>,
     /// The system's name for the epochs that [`Tone::Term`] colours: `term`, `epoch`.
-    #[serde(rename = "reign")]
     pub epoch_name: &'static str,
     /// The roles of servers by their outline, for the legend.
     pub roles: &'static [(Shape, &'static str)],
@@ -130,12 +128,10 @@ pub struct Actor {
     /// The semantic colour.
     pub tone: Tone,
     /// Whether the node is up, crashed or paused.
-    #[serde(rename = "life")]
     pub lifecycle: Lifecycle,
     /// A short status line: `commit 3 · applied 2`, or `put x 7`.
     pub caption: Parts,
     /// The timers, drawn as arcs.
-    #[serde(rename = "dials")]
     pub timers: Vec<TimerArc>,
     /// A candidate's votes, one for each server. Only the text painter shows refusals.
     pub votes: Vec<VoteMark>,
@@ -160,10 +156,10 @@ pub struct Actor {
     /// The quorum that the node is collecting.
     pub tally: Option<Tally>,
     /// In a directory, the node's list, with a slot for each node that can appear in it.
-    #[serde(rename = "list", skip_serializing_if = "Vec::is_empty")]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub entries: Vec<Option<DirectoryEntry>>,
     /// The links that the node currently uses. A directory draws no other idle links.
-    #[serde(rename = "uses", skip_serializing_if = "Vec::is_empty")]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub used_links: Vec<(ActorId, Usage)>,
     /// Whether a lesson has yet to introduce the node. It keeps its place, but is not drawn.
     #[serde(skip)]
@@ -308,7 +304,6 @@ pub enum Shape {
     /// A candidate.
     Diamond,
     /// A Byzantine node, drawn with spikes.
-    #[serde(rename = "Faces")]
     Spiked,
     /// A client.
     Card,
@@ -329,7 +324,6 @@ pub enum Tone {
     /// Healthy or successful.
     Good,
     /// Waiting or uncertain.
-    #[serde(rename = "Doubt")]
     Warning,
     /// Failed or broken.
     Bad,
@@ -362,7 +356,6 @@ pub enum Lifecycle {
     /// Paused: memory is intact, but the node takes no steps.
     Paused,
     /// Crashed, with both memory and disk lost.
-    #[serde(rename = "Gone")]
     Wiped,
 }
 
@@ -391,10 +384,8 @@ pub struct TimerArc {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum VoteMark {
     /// The vote was granted.
-    #[serde(rename = "Has")]
     Granted,
     /// The reply is pending.
-    #[serde(rename = "Asked")]
     Pending,
     /// The vote was refused.
     Refused,
@@ -428,7 +419,6 @@ pub struct Packet {
     #[serde(skip)]
     pub detail: String,
     /// The delivery state.
-    #[serde(rename = "fate")]
     pub delivery: Delivery,
 }
 
@@ -463,7 +453,6 @@ pub struct Backlog {
     /// The number of messages.
     pub count: usize,
     /// The delivery state, or `None` if some are in flight and others are queued.
-    #[serde(rename = "fate")]
     pub delivery: Option<Delivery>,
 }
 
@@ -504,14 +493,12 @@ pub enum PacketKind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Delivery {
     /// In flight. A fault of the receiver or the link can still prevent delivery.
-    #[serde(rename = "Flying")]
     InFlight,
     /// Being dropped by the network.
     Lost,
     /// Held by the user.
     Held,
     /// Queued at a paused or slow receiver, or at the end of a clogged link.
-    #[serde(rename = "Waiting")]
     Queued,
 }
 
@@ -626,7 +613,6 @@ pub struct GridPanel {
     /// Whether the columns are consecutive phases, so that the cells of a row form a band.
     pub has_bands: bool,
     /// A sentence below the rows. An empty string reserves its space.
-    #[serde(rename = "remark")]
     pub footnote: Option<String>,
 }
 
@@ -698,7 +684,6 @@ pub struct QuorumPanel {
     /// The heading.
     pub title: String,
     /// The decision, in a sentence: `Entry 7 is committed once a majority has it on disk`.
-    #[serde(rename = "about")]
     pub summary: String,
     /// The sets that must each reach a quorum: two during joint consensus, otherwise one.
     pub parts: Vec<QuorumPart>,

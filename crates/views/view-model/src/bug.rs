@@ -1,4 +1,4 @@
-//! The description of a bug that can be injected. The serialised keys are stored names.
+//! The description of a bug that can be injected.
 
 use serde::Serialize;
 
@@ -10,19 +10,15 @@ pub struct Bug {
     /// Its label on the page: `Commit entries of earlier terms by counting`.
     pub label: &'static str,
     /// The behaviour in place of the rule, in a sentence.
-    #[serde(rename = "instead")]
     pub behaviour: &'static str,
     /// The expected harm, in a sentence.
-    #[serde(rename = "cost")]
     pub harm: &'static str,
     /// The rule's source: `Raft 5.4.2, figure 8`.
     pub source: &'static str,
     /// The invariants that it can violate, by name. One of them is violated first.
-    #[serde(rename = "breaks")]
     pub violates: &'static [&'static str],
     /// Settings that it needs to do harm, as key and value.
     pub needs: &'static [(&'static str, &'static str)],
     /// Whether a model check finds a violation within its default bounds. If not, fuzzing does.
-    #[serde(rename = "searched")]
     pub found_by_model_check: bool,
 }

@@ -1,5 +1,4 @@
 //! The picture at the playhead, with the state of the invariants, the faults and the script.
-//! The serialised keys are stored names of `window.synod`, which never change.
 
 use run_format::alias::stored_invariant;
 use scene::Scene;
@@ -35,12 +34,11 @@ pub struct Frame {
     /// The narration of the most important event or state, with display names.
     pub narration: Narration,
     /// The invariants of the system, and whether they hold.
-    #[serde(rename = "lamps")]
     pub invariants: Vec<InvariantStatus>,
     /// The guarantees that they do not cover in this run, each with the reason.
+    #[serde(skip)]
     pub unchecked: Vec<&'static str>,
     /// The bug injected in this run, if any.
-    #[serde(rename = "flaw")]
     pub bug: Option<&'static Bug>,
     /// Whether the lesson does not name that bug yet.
     #[serde(skip)]
@@ -48,13 +46,11 @@ pub struct Frame {
     /// The active faults.
     pub faults: Vec<ActiveFault>,
     /// The actions of the script, pending and done.
-    #[serde(rename = "plan")]
     pub script: Vec<ScriptAction>,
     /// Where the playhead is among the stops of the run.
     #[serde(skip)]
     pub stops: StopProgress,
     /// The index in the script of the stop at the playhead, if any.
-    #[serde(rename = "beat")]
     pub scripted_stop: Option<usize>,
     /// The narration of the user's interventions, once they have suspended the script or attempt a
     /// task.
@@ -64,18 +60,17 @@ pub struct Frame {
     /// The metrics up to the playhead.
     pub metrics: Metrics,
     /// The first unexpected violation up to here, or else the first expected one.
-    #[serde(rename = "breach")]
     pub violation: Option<ViolationReport>,
     /// The violation to report. Of unexpected ones, that is the one that the scenario names, or
     /// else one that a lane shows, or else the first. Of expected ones, it is the latest.
-    #[serde(rename = "announced")]
     pub reported: Option<ViolationReport>,
     /// The first difference, if this build plays the run differently from the one that saved it.
-    #[serde(rename = "drift")]
+    #[serde(skip)]
     pub divergence: Option<String>,
     /// Whether an intervention can be undone.
     pub can_undo: bool,
     /// Whether an intervention can be redone.
+    #[serde(skip)]
     pub can_redo: bool,
     /// The line of the run's program that the latest step is about, or at which a node has failed.
     #[serde(skip)]
@@ -214,7 +209,6 @@ pub struct InvariantStatus {
     #[serde(serialize_with = "as_stored")]
     pub name: String,
     /// Its statement: `At most one leader per term`.
-    #[serde(rename = "words")]
     pub statement: String,
     /// Whether it holds at the playhead.
     pub state: InvariantState,
@@ -237,7 +231,6 @@ pub enum InvariantState {
     /// It held at every step so far.
     Holds,
     /// It was violated.
-    #[serde(rename = "Broken")]
     Violated,
 }
 
@@ -256,15 +249,12 @@ pub struct ScriptAction {
     /// `at 2 s` or `when leader elected`.
     pub trigger: String,
     /// The command: `crash leader`.
-    #[serde(rename = "words")]
     pub command: String,
     /// Its caption.
     pub caption: String,
     /// Whether the run pauses here. It does at every question.
-    #[serde(rename = "beat")]
     pub scripted_stop: bool,
     /// The question that the run asks at this point. Empty if there is none.
-    #[serde(rename = "ask")]
     pub question: String,
     /// Whether the question is an exercise, which the reader solves by acting.
     #[serde(skip)]
@@ -277,10 +267,8 @@ pub struct ScriptAction {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum ActionStatus {
     /// It is not due yet.
-    #[serde(rename = "Ahead")]
     Pending,
     /// It is due, but blocked for this reason: `waits for a leader`.
-    #[serde(rename = "Waits")]
     Waiting(String),
     /// It happened at this time, in microseconds.
     Done(u64),
@@ -296,10 +284,8 @@ pub struct Skipped {
     /// When, in microseconds.
     pub at_us: u64,
     /// The command: `drop s1>s2#9`.
-    #[serde(rename = "words")]
     pub command: String,
     /// The reason: `There is no such message now`.
-    #[serde(rename = "why")]
     pub reason: String,
 }
 
@@ -307,13 +293,12 @@ pub struct Skipped {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ViolationReport {
     /// The name of the invariant.
-    #[serde(rename = "promise", serialize_with = "as_stored")]
+    #[serde(serialize_with = "as_stored")]
     pub invariant: String,
     /// The evidence, in a sentence or two.
-    #[serde(rename = "words", serialize_with = "as_text")]
+    #[serde(serialize_with = "as_text")]
     pub evidence: Sentence,
     /// The assumption that was broken at that step, if any. Then the violation is expected.
-    #[serde(rename = "beyond")]
     pub broken_assumption: Option<String>,
     /// When, in microseconds.
     pub at_us: u64,

@@ -4,7 +4,8 @@
 //! assembles them into a [`Frame`], a [`Timeline`] or an [`Inspection`]. Nothing here runs a
 //! simulation or knows a protocol.
 //!
-//! `window.synod` reports a [`Frame`], so the serialised names of its fields never change.
+//! `window.synod` reports a [`Frame`] for the browser tests. [`Metrics`] and [`Pseudocode`] are
+//! also part of `--json`, so their serialised names stay.
 
 mod appearance;
 mod bug;

@@ -16,7 +16,6 @@ pub struct LogPanel {
     /// Whether the entries have long texts, and so need fewer, wider columns.
     pub wide: bool,
     /// The headings of the columns from `first` on. Empty if the headings are the indexes.
-    #[serde(rename = "heads")]
     pub headers: Vec<String>,
     /// One row for each node.
     pub rows: Vec<LogRow>,

@@ -1,5 +1,4 @@
 //! The data model of a tree: keys or znodes, their watchers, and the system's terms for them.
-//! The serialised keys are stored names of `window.synod`, which never change.
 
 use serde::Serialize;
 
@@ -13,13 +12,10 @@ pub struct TreePanel {
     /// The heading: `Tree at z2 (leader, epoch 2)`.
     pub title: String,
     /// A one-sentence summary: `n-0000000004 of c2 leads; c3 waits for it`.
-    #[serde(rename = "about")]
     pub summary: String,
     /// The server whose tree this is.
-    #[serde(rename = "of")]
     pub server: ActorId,
     /// All servers that have a tree.
-    #[serde(rename = "holders")]
     pub servers: Vec<ActorId>,
     /// Parents before their children, and siblings in order. There may be several roots, or none.
     pub nodes: Vec<TreeNode>,
@@ -28,7 +24,6 @@ pub struct TreePanel {
     /// The watches, from watchers to nodes.
     pub watches: Vec<TreeWatch>,
     /// The number of watch notifications sent so far.
-    #[serde(rename = "told")]
     pub notification_count: u64,
 }
 
@@ -44,18 +39,14 @@ pub struct TreeStyle {
     /// The meaning of each outline but the solid one: `ephemeral`.
     pub shapes: &'static [(TreeShape, &'static str)],
     /// The meaning of [`TreeNode::sequential`]: `sequential`.
-    #[serde(rename = "numbered")]
     pub sequential: &'static str,
     /// The meaning of [`TreeNode::highlighted`]: `highlighted path`.
-    #[serde(rename = "ringed")]
     pub highlighted: &'static str,
     /// The meaning of [`TreeNode::gauge`]: `lease TTL`. Empty if no node ever has one.
     pub gauge: &'static str,
     /// What a watch sends: `notification`.
-    #[serde(rename = "news")]
     pub notification: &'static str,
     /// The system's name for a node that has a tree: `server`.
-    #[serde(rename = "holder")]
     pub server_noun: &'static str,
     /// What keeps a client's nodes alive: `session`, `lease`.
     #[serde(skip)]
@@ -82,10 +73,8 @@ pub struct TreeNode {
     /// The outline, which shows the node's lifetime, such as ephemeral or persistent.
     pub shape: TreeShape,
     /// Whether the name has a sequence number.
-    #[serde(rename = "numbered")]
     pub sequential: bool,
     /// The description: `ephemeral · sequential · c2`, or `5 children`.
-    #[serde(rename = "words")]
     pub description: crate::Parts,
     /// A short text at the end of the first line: `rev 7`.
     pub badge: String,
@@ -94,7 +83,6 @@ pub struct TreeNode {
     /// The semantic colour.
     pub tone: Tone,
     /// Whether the node is on the path to the leader or the holder of a lock.
-    #[serde(rename = "ringed")]
     pub highlighted: bool,
     /// The owner, if any: an index in [`TreePanel::watchers`].
     pub owner: Option<u32>,
@@ -143,7 +131,6 @@ pub enum TreeChange {
     /// The data or the children changed.
     Changed,
     /// Deleted. The node is shown for one more step.
-    #[serde(rename = "Gone")]
     Deleted,
 }
 
@@ -155,7 +142,6 @@ pub struct TreeWatcher {
     /// The state shown after the client's name: `leads`, `waits`, `is notified`, `expired`.
     pub state: String,
     /// A second line: `session 5.4 s · via z2`.
-    #[serde(rename = "words")]
     pub description: crate::Parts,
     /// The semantic colour.
     pub tone: Tone,
@@ -195,7 +181,6 @@ pub struct TreeWatch {
     /// The kind of change that the watch waits for: `data`, `children`, `exists`.
     pub kind: String,
     /// If the watch has fired, the send and arrival times of its notification, in microseconds.
-    #[serde(rename = "news")]
     pub notification: Option<(u64, u64)>,
     /// The [`super::Packet::id`] of that notification.
     pub packet: Option<String>,
