@@ -63,6 +63,8 @@ pub struct SettingSpec {
     pub timers: &'static [&'static str],
     /// Whether commands may give their own value in its place.
     is_overridable: bool,
+    /// Whether forms and error messages offer it.
+    is_offered: bool,
 }
 
 /// A condition on the setting with this key.
@@ -133,6 +135,7 @@ impl SettingSpec {
             suggestions: &[],
             timers: &[],
             is_overridable: false,
+            is_offered: true,
         }
     }
 
@@ -168,6 +171,12 @@ impl SettingSpec {
         Self { is_overridable: true, ..self }
     }
 
+    /// Marks it as one that runs store, but that nobody should choose.
+    #[must_use]
+    pub const fn not_offered(self) -> Self {
+        Self { is_offered: false, ..self }
+    }
+
     /// Why a value is not allowed, and what to enter.
     fn refusal(&self, value: &str) -> String {
         let allowed = self.values.allowed();
@@ -195,7 +204,8 @@ impl Settings {
             let position = specs.iter().position(|spec| spec.key == key);
             let key = standard_key(key);
             let Some(index) = position else {
-                let keys: Vec<&str> = specs.iter().map(|spec| standard_key(spec.key)).collect();
+                let offered = specs.iter().filter(|spec| spec.is_offered);
+                let keys: Vec<&str> = offered.map(|spec| standard_key(spec.key)).collect();
                 let unknown = format!("unknown key (choose from {})", keys.join(", "));
                 let reason = match run_format::likely_match(key, keys.iter().copied()) {
                     Some(likely) => format!("{unknown}. Did you mean “{likely}”?"),
@@ -355,11 +365,15 @@ impl Settings {
 
     /// The values of all settings, by key.
     pub(crate) fn data(&self) -> crate::Data {
-        let values = self.values.iter().map(|value| value.as_str().into());
-        self.specs.iter().map(|spec| spec.key).zip(values).collect()
+        self.all().map(|(key, value)| (key, value.into())).collect()
     }
 
-    /// The settings as a form.
+    /// The key and the value of every setting, offered or not.
+    pub fn all(&self) -> impl Iterator<Item = (&'static str, &str)> {
+        self.specs.iter().map(|spec| spec.key).zip(self.values.iter().map(String::as_str))
+    }
+
+    /// The offered settings as a form.
     pub fn form(&self) -> Vec<SettingForm> {
         let resolved = |key| self.resolved.iter().find(|(known, _)| *known == key);
         let field = |(spec, value): (&SettingSpec, &String)| SettingForm {
@@ -370,7 +384,7 @@ impl Settings {
             help: spec.help.to_owned(),
             kind: spec.values.kind(),
         };
-        self.specs.iter().zip(&self.values).map(field).collect()
+        self.specs.iter().zip(&self.values).filter(|(spec, _)| spec.is_offered).map(field).collect()
     }
 }
 

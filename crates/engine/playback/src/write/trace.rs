@@ -261,7 +261,7 @@ impl TraceWriter<'_> {
 fn header<'a>(saved: &'a SavedRun, world: &World<Cluster>, build: &'a str) -> Header<'a> {
     let config = world.config();
     let mut settings: BTreeMap<String, String> =
-        config.settings.form().into_iter().map(|form| (form.key, form.value)).collect();
+        config.settings.all().map(|(key, value)| (key.to_owned(), value.to_owned())).collect();
     let clock = match saved.clock {
         ClockMode::Running => "runs",
         ClockMode::Stopped => "stopped",

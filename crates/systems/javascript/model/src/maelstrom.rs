@@ -20,8 +20,9 @@ pub(crate) const RULES: SettingSpec = SettingSpec::new(
     "Maelstrom's rules",
     SettingValues::Choice(&[("on", "On"), ("off", "Off")]),
     "off",
-    "Whether a program that reads standard input gets Maelstrom's names, values and services, and must reply as Maelstrom demands. A new run of such a program has them on",
-);
+    "",
+)
+.not_offered();
 
 /// The most characters of a line on a service's card.
 const LINE_MAX: usize = 20;
