@@ -53,6 +53,7 @@ fn main() {
 }
 
 fn start() {
+    app::convert_old_storage();
     app::when_ready(|launch| {
         let root = ports::document::root().expect("index.html has a root element");
         let page = yew::Renderer::<app::App>::with_root_and_props(root, launch).render();

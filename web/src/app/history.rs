@@ -29,8 +29,6 @@ const KEY_PREFIX: &str = "synod.visit.";
 /// The key of the current entry's id, because `WebKit` drops the history state on a reload. The
 /// shell removes this key when it reloads the page with another run.
 const CURRENT_KEY: &str = "synod.entry";
-/// The key under which releases without history ids kept the tab's only run, as a fragment.
-const LEGACY_KEY: &str = "synod.run";
 /// The most history entries that a tab stores. Browsers keep 50 to 100.
 const ENTRIES_MAX: usize = 100;
 /// The delay from a change to writing the address, so that rapid changes write it once.
@@ -51,8 +49,6 @@ pub(crate) struct History {
 impl History {
     /// The entry with which the page starts.
     pub(super) fn start(on_timer: Callback<()>) -> Self {
-        // The launch has read it, and from now on this entry has the run.
-        StorageArea::Session.remove(LEGACY_KEY);
         Self::new(address::entry_id().or_else(id_before_reload), on_timer)
     }
 
@@ -231,7 +227,14 @@ pub(super) fn starts_at_home() -> bool {
 }
 
 fn entry_at_launch() -> Option<HistoryEntry> {
-    stored_entry(address::entry_id().or_else(id_before_reload)).or_else(legacy_entry)
+    stored_entry(address::entry_id().or_else(id_before_reload))
+}
+
+/// Makes this what the page starts with, unless the tab has stored something newer. Returns whether
+/// the tab has an entry now.
+pub(super) fn adopt(entry: &HistoryEntry) -> bool {
+    entry_at_launch().is_some()
+        || StorageArea::Session.write_json(&History::start(Callback::noop()).key(), entry)
 }
 
 /// What the page has to open when it starts.
@@ -253,9 +256,8 @@ pub(super) fn destination() -> Option<Destination> {
 }
 
 fn parse(entry: Option<HistoryEntry>, link: Option<String>) -> Option<Destination> {
-    let linked = |link: String| Destination::Link(Link::parse(&link).with_stored_deck(legacy_deck));
-    let mut destination =
-        entry.map(|it| Destination::of_entry(it, legacy_deck)).or_else(|| link.map(linked))?;
+    let linked = |link: String| Destination::Link(Link::parse(&link));
+    let mut destination = entry.map(Destination::of_entry).or_else(|| link.map(linked))?;
     let link = match &mut destination {
         Destination::Home => None,
         Destination::Entry(entry) => Some(&mut entry.link),
@@ -272,11 +274,6 @@ fn stored_entry(id: Option<String>) -> Option<HistoryEntry> {
     StorageArea::Session.read_json(&format!("{KEY_PREFIX}{}", id?))
 }
 
-/// The deck that releases without history ids stored in the tab's storage.
-fn legacy_deck() -> Option<String> {
-    StorageArea::Session.read("synod.open-deck")
-}
-
 /// The id of an entry that has lost its history state.
 fn id_before_reload() -> Option<String> {
     if !address::is_embedded() {
@@ -286,14 +283,4 @@ fn id_before_reload() -> Option<String> {
     // that a rehearsal leaves no trace in a talk. Without a link, the run is the reader's own work.
     let link = address::shared_run();
     link.is_none().then(|| format!("frame-{}", hex_hash(link)))
-}
-
-/// The run that an earlier release kept in this tab, if it is newer than the address.
-fn legacy_entry() -> Option<HistoryEntry> {
-    let fragment = StorageArea::Session.read(LEGACY_KEY)?;
-    let deck_of = |link: &str| link.split_once("&slide=").map(|(deck, _)| deck.to_owned());
-    let is_newer = address::shared_run().map_or(!address::can_hold_run(), |address| {
-        deck_of(&fragment).is_some() && deck_of(&fragment) == deck_of(&address)
-    });
-    is_newer.then(|| HistoryEntry::of_fragment(fragment))
 }

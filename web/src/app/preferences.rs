@@ -9,7 +9,7 @@ use crate::session::player::Player;
 use crate::ui::intent::{Arrows, SingleKeys};
 
 const THEME_KEY: &str = "synod.theme";
-const WAITS_AT_STOPS_KEY: &str = "synod.beats";
+pub(super) const WAITS_AT_STOPS_KEY: &str = "synod.stops";
 const SINGLE_KEYS_KEY: &str = "synod.keys";
 const ARROWS_KEY: &str = "synod.arrows";
 /// `web/shell/first-picture.js` reads it too.

@@ -40,15 +40,14 @@ pub(crate) struct HistoryEntry {
 }
 
 impl HistoryEntry {
-    pub(crate) fn of_fragment(fragment: String) -> Self {
-        Self { fragment, ..Self::default() }
+    pub(crate) fn of_link(fragment: String, deck: Option<String>) -> Self {
+        Self { fragment, deck, ..Self::default() }
     }
 
-    /// Parses its link and its files. `legacy_deck` reads the one deck that releases without
-    /// history entries stored.
-    pub(crate) fn parse(self, legacy_deck: fn() -> Option<String>) -> ParsedEntry {
+    /// Parses its link and its files.
+    pub(crate) fn parse(self) -> ParsedEntry {
         ParsedEntry {
-            link: Link::parse(&self.fragment).with_stored_deck(|| self.deck.or_else(legacy_deck)),
+            link: Link::parse(&self.fragment).with_stored_deck(|| self.deck),
             runs: self.runs.as_deref().map(Link::parse_file),
             is_playing: self.is_playing,
             has_invalid_code: self.has_invalid_code,

@@ -166,7 +166,7 @@ mod tests {
             workspace.open_link(&Link::parse(&link), fx).unwrap();
             workspace.refresh(fx);
             assert!(!workspace.is_home, "{link}");
-            let previous = Destination::of_entry(workspace.replaced.unwrap(), || None);
+            let previous = Destination::of_entry(workspace.replaced.unwrap());
             assert!(previous == Destination::Home, "{link}");
         }
     }

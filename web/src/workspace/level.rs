@@ -107,7 +107,7 @@ mod tests {
         page.perform_view_action(ViewAction::Metrics, fx);
         assert!(page.view.shows_drawer());
 
-        let Destination::Entry(entry) = Destination::of_entry(page.history_entry(), || None) else {
+        let Destination::Entry(entry) = Destination::of_entry(page.history_entry()) else {
             panic!("a slide is not the home page")
         };
         assert_eq!(open(&mut page, "#scenario=duel"), Level::Simple);

@@ -36,9 +36,9 @@ pub(crate) enum Destination {
 }
 
 impl Destination {
-    /// What a stored entry leads to. See [`HistoryEntry::parse`] for `legacy_deck`.
-    pub(crate) fn of_entry(entry: HistoryEntry, legacy_deck: fn() -> Option<String>) -> Self {
-        if entry.is_home { Self::Home } else { Self::Entry(Box::new(entry.parse(legacy_deck))) }
+    /// What a stored entry leads to.
+    pub(crate) fn of_entry(entry: HistoryEntry) -> Self {
+        if entry.is_home { Self::Home } else { Self::Entry(Box::new(entry.parse())) }
     }
 
     /// The links and files that it opens.

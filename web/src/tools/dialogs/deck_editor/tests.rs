@@ -77,7 +77,7 @@ impl Tab {
 
     /// A reload, Back or Forward.
     fn restore(&mut self, entry: HistoryEntry) {
-        let Destination::Entry(entry) = Destination::of_entry(entry, || None) else {
+        let Destination::Entry(entry) = Destination::of_entry(entry) else {
             panic!("a slide is not the home page")
         };
         self.page.restore(&entry, &mut self.fx);
@@ -395,7 +395,7 @@ fn reloaded_copy_of_a_lesson_needs_its_code() {
     install_engine();
     let mut tab = Tab::open(&MemoryStore::default());
     tab.page.present(catalog::decks::built_in("gossip").unwrap().deck(), &mut tab.fx);
-    let needed = Destination::of_entry(tab.page.history_entry(), || None).systems();
+    let needed = Destination::of_entry(tab.page.history_entry()).systems();
     for listing in Link::parse("#deck=gossip").systems() {
         assert!(needed.iter().any(|other| std::ptr::eq(*other, listing)));
     }

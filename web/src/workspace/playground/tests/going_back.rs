@@ -36,7 +36,7 @@ fn acting_on_home_cluster_leaves_home_in_history() {
     let mut user = User::play("raft");
     user.act(Workspace::open_home);
     user.act(Workspace::act_on_home_cluster);
-    assert!(Destination::of_entry(user.0.replaced.unwrap(), || None) == Destination::Home);
+    assert!(Destination::of_entry(user.0.replaced.unwrap()) == Destination::Home);
 }
 
 #[test]
