@@ -53,10 +53,7 @@ impl Restart {
                 for (key, value) in bug.needs {
                     change_setting(&mut saved, key, value)?;
                 }
-                // The title of "The same, with the rule" says that there is no bug.
-                if catalog::removed_bug(run.system, &saved).is_some() {
-                    saved.title.clear();
-                }
+                catalog::forget_removed_bug(run.system, &mut saved);
                 change_setting(&mut saved, run_format::BUG_KEY, bug.name)?;
             }
         }

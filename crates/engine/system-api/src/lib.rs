@@ -124,7 +124,7 @@ pub use rounds::{RoundEvent, RoundEventKind, Rounds};
 pub use rules::{Rules, pseudocode, rules_in_force};
 pub use scenario::{Scenario, ThumbnailView};
 pub use script::{Condition, Predicate, buttons, command_text, menu_action, unknown_command};
-pub use settings::{SettingError, SettingSpec, SettingValues, Settings};
+pub use settings::{REMOVED_BUG_KEY, SettingError, SettingSpec, SettingValues, Settings};
 pub use spec::{Spec, Texts};
 pub use status::{Epoch, Role, Status};
 pub use surprises::surprises;

@@ -195,12 +195,29 @@ impl SettingSpec {
     }
 }
 
+/// The key with which a run names the bug whose example it plays on the correct protocol. Every
+/// system takes it beside its settings, and it has no effect on the run.
+pub const REMOVED_BUG_KEY: &str = "removed-bug";
+
+fn check_removed_bug(specs: &[SettingSpec], name: &str) -> Result<(), SettingError> {
+    let mut of_bugs = specs.iter().filter(|spec| matches!(spec.values, SettingValues::Bug(_)));
+    if of_bugs.any(|spec| spec.values.read(name).is_some()) {
+        Ok(())
+    } else {
+        Err(SettingError::new(REMOVED_BUG_KEY, format!("this system has no bug “{name}”")))
+    }
+}
+
 impl Settings {
     /// Reads the settings of a saved run.
     pub fn read(specs: &'static [SettingSpec], saved: &[Setting]) -> Result<Self, SettingError> {
         let mut values: Vec<String> = specs.iter().map(|spec| spec.default.to_owned()).collect();
         let mut is_set = vec![false; specs.len()];
         for Setting { key, value } in saved {
+            if key == REMOVED_BUG_KEY {
+                check_removed_bug(specs, value)?;
+                continue;
+            }
             let position = specs.iter().position(|spec| spec.key == key);
             let key = standard_key(key);
             let Some(index) = position else {

@@ -127,8 +127,7 @@ pub fn seek_first_reply(simulation: &mut Simulation) {
 
 /// The run behind "Crash the leader". It opens at that crash.
 pub fn first_crash() -> SavedRun {
-    let cluster = file::read(FIRST_CRASH).expect("the file is valid");
-    let mut simulation = crate::open(&cluster).expect("the run is valid");
+    let mut simulation = crate::open(&first_cluster()).expect("the run is valid");
     simulation.seek(Seek::To(FIRST_CRASH_US), u32::MAX);
     simulation.what_if("crash leader").expect("the cluster has elected a leader");
     simulation.save(OpensAt::Playhead)
@@ -136,5 +135,15 @@ pub fn first_crash() -> SavedRun {
 
 /// Whether a run is that of [`first_crash`], with no further fault.
 pub fn is_first_crash(run: &SavedRun) -> bool {
-    run.interventions.len() == 1 && FIRST_CRASH.contains(&format!("title = \"{}\"", run.title))
+    if run.interventions.len() != 1 || !run.script.is_empty() {
+        return false;
+    }
+    let cluster = first_cluster();
+    run.system == cluster.system
+        && run.presentation == cluster.presentation
+        && cluster.config.iter().all(|setting| run.config.contains(setting))
+}
+
+fn first_cluster() -> SavedRun {
+    file::read(FIRST_CRASH).expect("the file is valid")
 }

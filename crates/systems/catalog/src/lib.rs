@@ -41,7 +41,7 @@ use system_api::{Scenario, SystemEntry};
 pub use systems::{DEFAULT_SYSTEM, LISTINGS, Listing, SYSTEMS, loaded_systems};
 pub use true_captions::{keep_true_captions, stop_at_violation};
 use view_model::Metrics;
-pub use with_rule::{acting_rule, removed_bug, with_rule};
+pub use with_rule::{acting_rule, forget_removed_bug, removed_bug, with_rule};
 
 /// The system with this name or title, however it is spelled: `multipaxos`, `Multi-Paxos`.
 pub fn listing(name: &str) -> Option<&'static Listing> {

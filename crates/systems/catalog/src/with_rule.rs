@@ -1,7 +1,7 @@
 //! Turns the example of a bug into the same faults on the correct protocol.
 //!
-//! The result is an ordinary run, so links, files and talks need to know nothing about it. It has
-//! two stops: where the rule acts, and how the run ends.
+//! The result is an ordinary run, so links, files and talks need to know nothing about it. Its
+//! `config` names the removed bug. It has two stops: where the rule acts, and how the run ends.
 
 mod decision;
 
@@ -9,11 +9,11 @@ use playback::{AppliedRule, OpensAt, Simulation};
 use run_format::check::TEXT_MAX;
 use run_format::{Action, Detail, Presentation, SavedRun, Trigger};
 use scene::Window;
-use system_api::SystemEntry;
+use system_api::{REMOVED_BUG_KEY, SystemEntry};
 use view_model::{ActionStatus, Bug, Frame, InvariantState, InvariantStatus, ScriptAction};
 
 use crate::decks::{Runs, seek_time};
-use crate::settings::remove_bug;
+use crate::settings::{remove_bug, set};
 
 const OPENING: &str = "The same faults, now with the rule.";
 
@@ -27,7 +27,7 @@ pub fn with_rule(example: &SavedRun) -> Result<SavedRun, String> {
     let script = broken.save(OpensAt::Start).script;
     let hide = last_hide(example);
     let mut run = SavedRun {
-        title: title(bug),
+        title: format!("Without the bug “{}”", bug.label),
         about: String::new(),
         questions: Vec::new(),
         source: bug.source.to_owned(),
@@ -38,6 +38,7 @@ pub fn with_rule(example: &SavedRun) -> Result<SavedRun, String> {
         ..example.clone()
     };
     remove_bug(&mut run, bug);
+    set(&mut run, REMOVED_BUG_KEY, bug.name);
     let mut correct = make_playable(&mut run, &broken_end.script)?;
     drop_idle_actions(&mut run.script);
 
@@ -84,11 +85,25 @@ pub fn acting_rule(
 
 /// The bug whose example [`with_rule`] has turned into this run, if it has.
 pub fn removed_bug(entry: &SystemEntry, run: &SavedRun) -> Option<&'static Bug> {
-    entry.bugs.iter().find(|bug| title(bug) == run.title)
+    match run.config.iter().find(|setting| setting.key == REMOVED_BUG_KEY) {
+        Some(setting) => entry.bugs.iter().find(|bug| bug.name == setting.value),
+        None => removed_bug_in_1_6(entry, &run.title),
+    }
 }
 
-fn title(bug: &Bug) -> String {
-    format!("Without the bug “{}”", bug.label)
+/// Release 1.6 named the bug only in the title. `tests/with_rule/labels-1.6.tsv` has its labels, so
+/// a test fails if one is reworded and its old wording is not added here.
+fn removed_bug_in_1_6(entry: &SystemEntry, title: &str) -> Option<&'static Bug> {
+    let label = title.strip_prefix("Without the bug “")?.strip_suffix('”')?;
+    entry.bugs.iter().find(|bug| bug.label == label)
+}
+
+/// Makes a run of [`with_rule`] an ordinary one, whose title does not say that it has no bug.
+pub fn forget_removed_bug(entry: &SystemEntry, run: &mut SavedRun) {
+    if removed_bug(entry, run).is_some() {
+        run.title.clear();
+        run.config.retain(|setting| setting.key != REMOVED_BUG_KEY);
+    }
 }
 
 /// The run at its end.

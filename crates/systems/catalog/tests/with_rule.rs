@@ -3,7 +3,7 @@
 
 use playback::{Seek, StopReason};
 use run_format::{Action, SavedRun, file, link};
-use synod_catalog::{acting_rule, bug_example, playground, remove_bug, with_rule};
+use synod_catalog::{acting_rule, bug_example, playground, remove_bug, removed_bug, with_rule};
 use system_api::SystemEntry;
 use view_model::{ActionStatus, Bug, InvariantState};
 
@@ -77,6 +77,34 @@ fn last_stop_names_the_invariant_and_lights_the_line_that_keeps_it() {
     let lines = acting_rule(synod_catalog::find("raft").unwrap(), &run, &sim.0).unwrap().rule.lines;
     let lit: Vec<_> = lines.iter().filter(|line| line.is_reported).collect();
     assert!(matches!(lit[..], [line] if line.changed_by.contains(&"vote-not-durable")), "{lit:?}");
+}
+
+#[test]
+fn removed_bug_survives_another_title() {
+    let mut run = with_rule(&scenario("double-vote")).unwrap();
+    "My example".clone_into(&mut run.title);
+    let shared = link::decode(&link::encode(&run)).unwrap();
+    let bug = removed_bug(synod_catalog::find("raft").unwrap(), &shared);
+    assert_eq!(bug.map(|bug| bug.name), Some("vote-not-durable"));
+}
+
+#[test]
+fn removed_bug_must_exist() {
+    let run = file::read("system = 'raft'\nconfig = { removed-bug = 'typo' }").unwrap();
+    assert!(synod_catalog::open(&run).is_err_and(|error| error.contains("no bug “typo”")));
+}
+
+#[test]
+fn titles_of_1_6_name_their_bugs() {
+    for line in include_str!("with_rule/labels-1.6.tsv").lines() {
+        let [system, name, label] = line.split('\t').collect::<Vec<_>>()[..] else {
+            panic!("{line}")
+        };
+        let run =
+            SavedRun { title: format!("Without the bug “{label}”"), ..SavedRun::new(system) };
+        let bug = removed_bug(synod_catalog::find(system).unwrap(), &run);
+        assert_eq!(bug.map(|bug| bug.name), Some(name), "{system}");
+    }
 }
 
 #[test]
