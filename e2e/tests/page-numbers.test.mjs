@@ -80,7 +80,7 @@ test("a comparison of the gallery opens with both runs, and shows their failover
   await api(page).pause();
   await api(page).seek(3_000_000);
   const { frame, other_frame } = await api(page).state();
-  assert.equal(beside.position.at_us, 3_000_000);
+  assert.equal(other_frame.position.at_us, 3_000_000);
   assert.ok(frame.metrics.leader.changes === 1 && other_frame.metrics.leader.changes === 1);
   await openTab(page, "metrics");
   await page.waitForSelector("#no-differences");
