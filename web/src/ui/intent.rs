@@ -32,7 +32,7 @@ pub(crate) use self::page::{Arrows, PageAction, SingleKeys};
 pub(crate) use self::playback::{PlaybackAction, PlaybackIntent, QuestionAction};
 pub(crate) use self::playground::PlaygroundIntent;
 pub(crate) use self::run::{RunAction, RunIntent};
-pub(crate) use self::table::{ACTIONS, ActionInfo, HelpSection, action_info};
+pub(crate) use self::table::{ActionInfo, HelpSection, action_info, action_rows};
 pub(crate) use self::version::VersionIntent;
 pub(crate) use self::view::{LaneInterval, MainView, Tab, ViewAction, ViewIntent, WhyIntent};
 pub(crate) use self::workbench::{Code, Panel, WorkbenchIntent};
@@ -42,7 +42,7 @@ use crate::ports::keyboard::{Focus, KeyPress};
 /// A user input, by the feature that handles it.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Intent {
-    /// An action without parameters, from [`ACTIONS`].
+    /// An action without parameters, which [`action_info`] describes.
     Do(Action),
     Playback(PlaybackIntent),
     /// Picks a choice of the open question by its index.
@@ -150,8 +150,7 @@ pub(crate) fn from_key_press(press: &KeyPress, single_keys: SingleKeys) -> Optio
     if let Some(server) = server_index(press).filter(|_| single_keys == SingleKeys::On) {
         return Some(Intent::View(ViewIntent::SelectServer(server)));
     }
-    let (row, key) = ACTIONS
-        .iter()
+    let (row, key) = action_rows()
         .find_map(|row| row.keys.iter().find(|key| key.matches(press)).map(|key| (row, key)))?;
     let is_ignored = (press.repeat && !row.repeats)
         || (key.is_single_character() && single_keys == SingleKeys::Off);

@@ -5,7 +5,8 @@ use yew::{Callback, Event, Html, Properties, function_component, html};
 use super::version::version_line;
 use crate::ports::events;
 use crate::ui::intent::{
-    ACTIONS, Action, ActionInfo, Arrows, DialogAction, HelpSection, Intent, SingleKeys, ToolAction,
+    Action, ActionInfo, Arrows, DialogAction, HelpSection, Intent, SingleKeys, ToolAction,
+    action_rows,
 };
 use crate::ui::widgets::on_action;
 
@@ -117,7 +118,7 @@ const LINKED_ACTIONS: [Action; 8] = [
 ];
 
 fn section_view((section, title): (HelpSection, &str), intent: &Callback<Intent>) -> Html {
-    let rows = ACTIONS.iter().filter(|row| row.section == section && !row.keys.is_empty());
+    let rows = action_rows().filter(|row| row.section == section && !row.keys.is_empty());
     html! {
         <>
             <h3 class="panel-title">{ title }</h3>

@@ -10,7 +10,7 @@ use super::view::ViewAction;
 
 macro_rules! actions {
     ($($feature:ident($own:ident),)*) => {
-        /// An action of any feature. [`ACTIONS`](super::ACTIONS) describes each.
+        /// An action of any feature. [`action_info`](super::action_info) describes each.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub(crate) enum Action {
             $($feature($own),)*

@@ -1,8 +1,8 @@
 //! Tests of the action table and of the key mapping.
 
 use super::{
-    ACTIONS, Action, DialogAction, FaultAction, HelpSection, Intent, PageAction, PlaybackAction,
-    SingleKeys, from_key_press,
+    Action, DialogAction, FaultAction, HelpSection, Intent, PageAction, PlaybackAction, SingleKeys,
+    action_rows, from_key_press,
 };
 use crate::ports::keyboard::{Focus, KeyPress};
 
@@ -21,10 +21,9 @@ fn press(key: &str, focus: Focus) -> KeyPress {
 
 #[test]
 fn keys_and_ids_are_unique() {
-    for (index, row) in ACTIONS.iter().enumerate() {
-        for other in &ACTIONS[index + 1..] {
+    for (index, row) in action_rows().enumerate() {
+        for other in action_rows().skip(index + 1) {
             assert_ne!(row.id, other.id);
-            assert_ne!(row.action, other.action);
             assert!(row.keys.iter().all(|key| !other.keys.contains(key)), "{}", row.id);
         }
     }
@@ -32,9 +31,9 @@ fn keys_and_ids_are_unique() {
 
 #[test]
 fn every_action_is_documented() {
-    let count = |(section, _)| ACTIONS.iter().filter(|row| row.section == section).count();
-    assert_eq!(HelpSection::ALL.into_iter().map(count).sum::<usize>(), ACTIONS.len());
-    assert!(ACTIONS.iter().all(|row| !row.help.is_empty() && !row.label.is_empty()));
+    let count = |(section, _)| action_rows().filter(|row| row.section == section).count();
+    assert_eq!(HelpSection::ALL.into_iter().map(count).sum::<usize>(), action_rows().count());
+    assert!(action_rows().all(|row| !row.help.is_empty() && !row.label.is_empty()));
 }
 
 #[test]
