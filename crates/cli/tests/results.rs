@@ -1,4 +1,4 @@
-//! The pictures and the results in the manual are those of the current code.
+//! The pictures, the tables of bugs and the results in the manual are those of the current code.
 //!
 //! The long tier measures every row of the results again, and writes the full reports to
 //! `target/results`. The default tier runs the same commands with small limits, and compares what
@@ -10,10 +10,13 @@ use std::path::Path;
 use catalog::home::Preview;
 use expect_test::expect_file;
 use serde_json::Value;
+use system_api::SystemEntry;
+use view_model::Bug;
 
 use crate::common::{read_file, repo_path, synod};
 
 const HINT: &str = "see “Add a system” in CONTRIBUTING.md";
+const BUG_TABLE_HEAD: &str = "| `bug` | effect | needs | scenario |\n| --- | --- | --- | --- |\n";
 /// The size for which the pictures of the home page are laid out. A card scales them down.
 const CARD_SIZE: &str = "440x220";
 /// The seeds of `docs/results/fuzzing.md`.
@@ -26,6 +29,31 @@ const SHORT_SEARCH_MAX: u64 = 11_000;
 const FEW_STATES: &str = "2000";
 /// The limit on the search for one bug in `docs/results/model-checking.md`.
 const BUG_STATES_MAX: &str = "100000";
+
+#[test]
+#[ignore = "slow: opens the example of every bug"]
+fn bug_tables_are_current() {
+    for entry in catalog::SYSTEMS {
+        let path = format!("docs/systems/{}.md", entry.name);
+        let page = read_file(&path, HINT);
+        let (before, table) = page.split_once(BUG_TABLE_HEAD).expect(&path);
+        let after: String =
+            table.split_inclusive('\n').skip_while(|line| line.starts_with('|')).collect();
+        let rows: String = entry.bugs.iter().map(|bug| bug_row(entry, bug)).collect();
+        expect_file![repo_path(&path)].assert_eq(&[before, BUG_TABLE_HEAD, &rows, &after].concat());
+    }
+}
+
+fn bug_row(entry: &SystemEntry, bug: &Bug) -> String {
+    let setting = |(key, value): &(&str, &str)| match value.parse::<u64>() {
+        Ok(number) => format!("`{key} = {number}`"),
+        Err(_) => format!("`{key} = \"{value}\"`"),
+    };
+    let needs = bug.needs.iter().map(setting).collect::<Vec<_>>().join(", ");
+    let example = catalog::bug_example(entry, bug).expect("every bug has an example").slug;
+    format!("| `{}` | {} | {needs} | `{example}` |\n", bug.name, bug.behaviour)
+        .replace("|  |", "| |")
+}
 
 #[test]
 #[ignore = "slow: lays out many pictures"]

@@ -22,3 +22,25 @@ pub struct Bug {
     /// Whether a model check finds a violation within its default bounds. If not, fuzzing does.
     pub found_by_model_check: bool,
 }
+
+/// Lists the bugs of a system, in the order of the menu, as `(variant, notes) => Bug { … }`.
+///
+/// The variant is what the core takes to inject the bug. The notes are patterns (a trace code and
+/// fields) for the events in which it takes effect. This defines `BUGS`, `NOTES` and `core_bug`.
+#[macro_export]
+macro_rules! bugs {
+    (type Variant = $variant_type:ty; $(($variant:expr, $notes:expr $(,)?) => $bug:expr,)*) => {
+        /// All bugs, in the order of the menu.
+        pub(crate) const BUGS: &[$crate::Bug] = &[$($bug,)*];
+
+        /// The name of each bug, with the patterns of its notes.
+        pub(crate) const NOTES: &[(&str, &[&str])] = &[$(($bug.name, &$notes),)*];
+
+        /// The core's variant for one of [`BUGS`].
+        pub(crate) fn core_bug(bug: &$crate::Bug) -> $variant_type {
+            const VARIANTS: &[$variant_type] = &[$($variant,)*];
+            let index = BUGS.iter().position(|known| known.name == bug.name);
+            VARIANTS[index.expect("the bug is one of this system")]
+        }
+    };
+}

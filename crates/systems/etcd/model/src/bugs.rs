@@ -7,8 +7,10 @@ use crate::invariants::{
     NO_LOST_WAKEUP, NO_ORPHANED_LOCK, SINGLE_WAKEUP, WATCH_GUARANTEES,
 };
 
-pub(crate) const BUGS: &[Bug] = &[
-    Bug {
+view_model::bugs! {
+    type Variant = etcd::Bug;
+
+    (etcd::Bug::DeposedLeaderRevokes, ["forwarded_proposal origin={self}"]) => Bug {
         name: "deposed-revokes",
         label: "Let a deposed leader revoke leases",
         behaviour: "A deposed leader forwards the revocations of the leases that it saw expire.",
@@ -18,7 +20,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: false,
     },
-    Bug {
+    (etcd::Bug::LocalRead, ["replied read=linearizable"]) => Bug {
         name: "local-read",
         label: "Read without the read index",
         behaviour: "A member serves linearizable reads from its own store, without asking the leader.",
@@ -28,7 +30,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: true,
     },
-    Bug {
+    (etcd::Bug::FailedTxnAddsRevision, ["applied succeeded=false"]) => Bug {
         name: "failed-txn-revision",
         label: "Add a revision for a failed transaction",
         behaviour: "A transaction whose comparison fails adds a revision, though it changes no key.",
@@ -38,7 +40,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: false,
     },
-    Bug {
+    (etcd::Bug::TombstoneCompacted, ["applied compacted"]) => Bug {
         name: "compacted-delete",
         label: "Drop the tombstone in a compaction",
         behaviour: "Compaction drops a delete at the compacted revision.",
@@ -48,7 +50,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: false,
     },
-    Bug {
+    (etcd::Bug::KeepAliveOnce, ["session_opened"]) => Bug {
         name: "keep-alive-once",
         label: "Renew a lease only once",
         behaviour: "A client renews its lease once, and then assumes that it stays alive.",
@@ -58,7 +60,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: false,
     },
-    Bug {
+    (etcd::Bug::ResumeFromNow, ["watch_requested resumed=true"]) => Bug {
         name: "resume-from-now",
         label: "Resume a watch from now",
         behaviour: "After a disconnection, a client resumes its watch at the member's current revision.",
@@ -68,7 +70,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: false,
     },
-    Bug {
+    (etcd::Bug::NoRecheck, ["acquired"]) => Bug {
         name: "no-recheck",
         label: "Skip the check after the wait",
         behaviour: "A waiter becomes the holder without checking that its own key still exists.",
@@ -78,7 +80,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: true,
     },
-    Bug {
+    (etcd::Bug::WatchFromNow, ["waiting"]) => Bug {
         name: "watch-from-now",
         label: "Wait with a watch from now",
         behaviour: "A waiter watches from the current revision, not from the one that it has read.",
@@ -88,7 +90,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: true,
     },
-    Bug {
+    (etcd::Bug::Herd, ["waiting"]) => Bug {
         name: "herd",
         label: "Let all waiters watch the holder",
         behaviour: "Every waiter watches the holder's key, not the key directly ahead of its own.",
@@ -98,7 +100,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[("clients", "3")],
         found_by_model_check: false,
     },
-    Bug {
+    (etcd::Bug::PutWithoutLease, ["proclaimed"]) => Bug {
         name: "put-without-lease",
         label: "Write the lock key without its lease",
         behaviour: "A new holder writes its key without naming the lease, which detaches the key.",
@@ -108,34 +110,4 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: false,
     },
-];
-
-/// For each bug, patterns (a trace code and fields) for the events in which it takes effect.
-pub(crate) const NOTES: &[(&str, &[&str])] = &[
-    ("deposed-revokes", &["forwarded_proposal origin={self}"]),
-    ("local-read", &["replied read=linearizable"]),
-    ("failed-txn-revision", &["applied succeeded=false"]),
-    ("compacted-delete", &["applied compacted"]),
-    ("keep-alive-once", &["session_opened"]),
-    ("resume-from-now", &["watch_requested resumed=true"]),
-    ("no-recheck", &["acquired"]),
-    ("watch-from-now", &["waiting"]),
-    ("herd", &["waiting"]),
-    ("put-without-lease", &["proclaimed"]),
-];
-
-pub(crate) fn to_core(bug: &Bug) -> etcd::Bug {
-    match bug.name {
-        "deposed-revokes" => etcd::Bug::DeposedLeaderRevokes,
-        "local-read" => etcd::Bug::LocalRead,
-        "failed-txn-revision" => etcd::Bug::FailedTxnAddsRevision,
-        "compacted-delete" => etcd::Bug::TombstoneCompacted,
-        "keep-alive-once" => etcd::Bug::KeepAliveOnce,
-        "resume-from-now" => etcd::Bug::ResumeFromNow,
-        "no-recheck" => etcd::Bug::NoRecheck,
-        "watch-from-now" => etcd::Bug::WatchFromNow,
-        "herd" => etcd::Bug::Herd,
-        "put-without-lease" => etcd::Bug::PutWithoutLease,
-        other => unreachable!("unknown bug {other}"),
-    }
 }

@@ -279,7 +279,7 @@ fn member_config(settings: &Settings) -> Result<MemberConfig, SettingError> {
         retention: settings.optional_number("auto-compaction-retention"),
         progress_interval: duration(settings, "watch-progress-notify-interval"),
         health_interval: duration(settings, "health-interval"),
-        bug: settings.bug().map(bugs::to_core),
+        bug: settings.bug().map(bugs::core_bug),
         ..MemberConfig::new(raft)
     })
 }

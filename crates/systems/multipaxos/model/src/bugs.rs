@@ -14,9 +14,10 @@ const DEFAULT: Bug = Bug {
     found_by_model_check: true,
 };
 
-/// All bugs, in the order of the menu.
-pub(crate) const BUGS: &[Bug] = &[
-    Bug {
+view_model::bugs! {
+    type Variant = CoreBug;
+
+    (CoreBug::PrepareNotPromised, ["promised", "promised-reporting"]) => Bug {
         name: "prepare-not-promised",
         label: "Promises are not recorded",
         behaviour: "An acceptor sends Promise but still accepts lower ballots afterwards.",
@@ -25,7 +26,7 @@ pub(crate) const BUGS: &[Bug] = &[
         violates: &["Kept promises", "Safe proposals", "Agreement"],
         ..DEFAULT
     },
-    Bug {
+    (CoreBug::ReportsIgnored, ["leads"]) => Bug {
         name: "reports-ignored",
         label: "Ignore reported values",
         behaviour: "A new leader proposes new values for all slots, whatever the acceptors report.",
@@ -34,7 +35,7 @@ pub(crate) const BUGS: &[Bug] = &[
         violates: &["Safe proposals", "Agreement"],
         ..DEFAULT
     },
-    Bug {
+    (CoreBug::LowestReport, ["proposed-reported"]) => Bug {
         name: "lowest-report",
         label: "Adopt the lowest ballot's value",
         behaviour: "A new leader adopts the reported value with the lowest ballot for each slot.",
@@ -43,7 +44,7 @@ pub(crate) const BUGS: &[Bug] = &[
         violates: &["Safe proposals", "Agreement"],
         ..DEFAULT
     },
-    Bug {
+    (CoreBug::AcceptorForgets, ["promised", "promised-reporting", "accepted"]) => Bug {
         name: "acceptor-forgets",
         label: "Acceptor state is not persisted",
         behaviour: "An acceptor keeps its promised ballot and accepted proposals in memory only.",
@@ -52,7 +53,7 @@ pub(crate) const BUGS: &[Bug] = &[
         violates: &["Kept promises", "Safe proposals", "Agreement"],
         ..DEFAULT
     },
-    Bug {
+    (CoreBug::BallotsCollide, ["prepared", "prepared-late", "prepared-ordered"]) => Bug {
         name: "ballots-collide",
         label: "Ballot numbers are not unique",
         behaviour: "All servers use the same ballot numbers.",
@@ -61,7 +62,7 @@ pub(crate) const BUGS: &[Bug] = &[
         violates: &["One value per ballot", "Agreement"],
         ..DEFAULT
     },
-    Bug {
+    (CoreBug::CheckpointIgnored, ["leads"]) => Bug {
         name: "checkpoint-ignored",
         label: "Treat compacted slots as free",
         behaviour: "A new leader treats the slots that an acceptor has compacted as free.",
@@ -71,7 +72,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[("checkpoint", "5")],
         ..DEFAULT
     },
-    Bug {
+    (CoreBug::DuplicatesExecuted, ["executed"]) => Bug {
         name: "repeats-executed",
         label: "Execute duplicate requests",
         behaviour: "A server executes a request once for each slot that holds it.",
@@ -80,7 +81,7 @@ pub(crate) const BUGS: &[Bug] = &[
         violates: &["Execution in order", "Linearizability"],
         ..DEFAULT
     },
-    Bug {
+    (CoreBug::LeaseIgnored, ["promised", "promised-reporting"]) => Bug {
         name: "lease-broken",
         label: "Promise during a lease",
         behaviour: "An acceptor promises a higher ballot before the lease that it granted has expired.",
@@ -90,7 +91,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[("reads", "lease")],
         ..DEFAULT
     },
-    Bug {
+    (CoreBug::ImmediateReconfiguration, ["executed-members", "proposed-change"]) => Bug {
         name: "members-at-once",
         label: "Change membership immediately",
         behaviour: "A membership change takes effect in the next slot instead of α slots later.",
@@ -100,33 +101,4 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[("spare", "2")],
         ..DEFAULT
     },
-];
-
-/// The event log entries that each bug affects, by their stored trace codes.
-pub(crate) const AFFECTED_NOTES: &[(&str, &[&str])] = &[
-    ("prepare-not-promised", &["promised", "promised-reporting"]),
-    ("reports-ignored", &["leads"]),
-    ("lowest-report", &["proposed-reported"]),
-    ("acceptor-forgets", &["promised", "promised-reporting", "accepted"]),
-    ("ballots-collide", &["prepared", "prepared-late", "prepared-ordered"]),
-    ("checkpoint-ignored", &["leads"]),
-    ("repeats-executed", &["executed"]),
-    ("lease-broken", &["promised", "promised-reporting"]),
-    ("members-at-once", &["executed-members", "proposed-change"]),
-];
-
-/// The core's variant for a bug.
-pub(crate) fn core_bug(bug: &Bug) -> CoreBug {
-    match bug.name {
-        "prepare-not-promised" => CoreBug::PrepareNotPromised,
-        "reports-ignored" => CoreBug::ReportsIgnored,
-        "lowest-report" => CoreBug::LowestReport,
-        "acceptor-forgets" => CoreBug::AcceptorForgets,
-        "ballots-collide" => CoreBug::BallotsCollide,
-        "checkpoint-ignored" => CoreBug::CheckpointIgnored,
-        "repeats-executed" => CoreBug::DuplicatesExecuted,
-        "lease-broken" => CoreBug::LeaseIgnored,
-        "members-at-once" => CoreBug::ImmediateReconfiguration,
-        other => unreachable!("unknown bug {other}"),
-    }
 }

@@ -82,7 +82,7 @@ pub(crate) const SPEC: Spec = Spec {
         },
         NodeConditions { prefixes: &["c"], examples: &["ended x=1", "ended get x"] },
     ],
-    sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::AFFECTED_NOTES },
+    sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::NOTES },
     key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
     rules: Rules(&[include_str!("rules.txt")]),
 };

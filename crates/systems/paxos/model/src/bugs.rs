@@ -14,9 +14,10 @@ const DEFAULT: Bug = Bug {
     found_by_model_check: true,
 };
 
-/// All bugs, in the order of the menu.
-pub(crate) const BUGS: &[Bug] = &[
-    Bug {
+view_model::bugs! {
+    type Variant = CoreBug;
+
+    (CoreBug::PrepareNotPromised, ["promised", "promised-reporting"]) => Bug {
         name: "prepare-not-promised",
         label: "Promises are not recorded",
         behaviour: "An acceptor sends Promise but still accepts lower ballots afterwards.",
@@ -25,7 +26,7 @@ pub(crate) const BUGS: &[Bug] = &[
         violates: &["Kept promises", "Safe proposals", "Agreement"],
         ..DEFAULT
     },
-    Bug {
+    (CoreBug::ReportsIgnored, ["proposed"]) => Bug {
         name: "reports-ignored",
         label: "Ignore reported values",
         behaviour: "A proposer proposes its own value, whatever the acceptors report.",
@@ -34,7 +35,7 @@ pub(crate) const BUGS: &[Bug] = &[
         violates: &["Safe proposals", "Agreement"],
         ..DEFAULT
     },
-    Bug {
+    (CoreBug::LowestReport, ["proposed-reported", "proposed-instead"]) => Bug {
         name: "lowest-report",
         label: "Adopt the lowest ballot's value",
         behaviour: "A proposer adopts the reported value with the lowest ballot instead of the highest.",
@@ -43,7 +44,7 @@ pub(crate) const BUGS: &[Bug] = &[
         violates: &["Safe proposals", "Agreement"],
         ..DEFAULT
     },
-    Bug {
+    (CoreBug::AcceptorForgets, ["promised", "promised-reporting", "accepted"]) => Bug {
         name: "acceptor-forgets",
         label: "Acceptor state is not persisted",
         behaviour: "An acceptor keeps its promised ballot and accepted proposals in memory only.",
@@ -52,7 +53,7 @@ pub(crate) const BUGS: &[Bug] = &[
         violates: &["Kept promises", "Safe proposals", "Agreement"],
         ..DEFAULT
     },
-    Bug {
+    (CoreBug::BallotsCollide, ["prepared", "promised", "promised-reporting"]) => Bug {
         name: "ballots-collide",
         label: "Ballot numbers are not unique",
         behaviour: "All proposers use the same ballot numbers, and an acceptor promises the same ballot twice.",
@@ -61,7 +62,7 @@ pub(crate) const BUGS: &[Bug] = &[
         violates: &["One value per ballot", "Agreement"],
         ..DEFAULT
     },
-    Bug {
+    (CoreBug::BallotsMixed, ["found-chosen"]) => Bug {
         name: "ballots-mixed",
         label: "Count acceptances across ballots",
         behaviour: "A learner adds up the acceptances of a value from different ballots.",
@@ -70,7 +71,7 @@ pub(crate) const BUGS: &[Bug] = &[
         violates: &["Learner safety"],
         ..DEFAULT
     },
-    Bug {
+    (CoreBug::AcceptWithoutPromise, ["accepted"]) => Bug {
         name: "accept-without-promise",
         label: "Accepting does not raise the promise",
         behaviour: "An acceptor that accepts a ballot above its promise keeps the lower promise.",
@@ -79,7 +80,7 @@ pub(crate) const BUGS: &[Bug] = &[
         violates: &["Safe proposals", "Agreement"],
         ..DEFAULT
     },
-    Bug {
+    (CoreBug::BallotReused, ["prepared", "prepared-again", "prepared-late"]) => Bug {
         name: "ballot-reused",
         label: "Reuse a ballot after a restart",
         behaviour: "A proposer keeps its round in memory only, and uses the same ballot again after a restart.",
@@ -88,31 +89,4 @@ pub(crate) const BUGS: &[Bug] = &[
         violates: &["One value per ballot", "Safe proposals", "Agreement"],
         ..DEFAULT
     },
-];
-
-/// The event log entries that each bug affects, by their stored trace codes.
-pub(crate) const AFFECTED_NOTES: &[(&str, &[&str])] = &[
-    ("prepare-not-promised", &["promised", "promised-reporting"]),
-    ("reports-ignored", &["proposed"]),
-    ("lowest-report", &["proposed-reported", "proposed-instead"]),
-    ("acceptor-forgets", &["promised", "promised-reporting", "accepted"]),
-    ("ballots-collide", &["prepared", "promised", "promised-reporting"]),
-    ("ballots-mixed", &["found-chosen"]),
-    ("accept-without-promise", &["accepted"]),
-    ("ballot-reused", &["prepared", "prepared-again", "prepared-late"]),
-];
-
-/// The core's variant for a bug.
-pub(crate) fn core_bug(bug: &Bug) -> CoreBug {
-    match bug.name {
-        "prepare-not-promised" => CoreBug::PrepareNotPromised,
-        "reports-ignored" => CoreBug::ReportsIgnored,
-        "lowest-report" => CoreBug::LowestReport,
-        "acceptor-forgets" => CoreBug::AcceptorForgets,
-        "ballots-collide" => CoreBug::BallotsCollide,
-        "accept-without-promise" => CoreBug::AcceptWithoutPromise,
-        "ballots-mixed" => CoreBug::BallotsMixed,
-        "ballot-reused" => CoreBug::BallotReused,
-        other => unreachable!("unknown bug {other}"),
-    }
 }

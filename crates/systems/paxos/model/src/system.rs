@@ -68,7 +68,7 @@ pub(crate) const SPEC: Spec = Spec {
         NodeConditions { prefixes: &["s", "p", "l"], examples: &["learned x"] },
         NodeConditions { prefixes: &["c"], examples: &["answered x"] },
     ],
-    sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::AFFECTED_NOTES },
+    sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::NOTES },
     key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
     rules: Rules(&[include_str!("rules.txt")]),
 };

@@ -16,9 +16,10 @@ const DEFAULT: Bug = Bug {
     found_by_model_check: true,
 };
 
-/// All injected bugs, in the order of the menu.
-pub(crate) const BUGS: &[Bug] = &[
-    Bug {
+view_model::bugs! {
+    type Variant = CoreBug;
+
+    (CoreBug::TooFewReplicas, ["prepared", "committed"]) => Bug {
         name: "too-few-replicas",
         label: "Use quorums sized for crashes",
         behaviour: "Quorums are simple majorities, as if Byzantine faults were crashes: two of three replicas, three of five.",
@@ -36,7 +37,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[("replicas", "3")],
         ..DEFAULT
     },
-    Bug {
+    (CoreBug::PrimaryPrepares, ["prepared"]) => Bug {
         name: "primary-prepares",
         label: "Count the primary’s PREPARE",
         behaviour: "The primary’s PREPARE counts as one of the 2f, so a prepared certificate is one replica short.",
@@ -45,7 +46,7 @@ pub(crate) const BUGS: &[Bug] = &[
         violates: &["Unique certificate", "Agreement"],
         ..DEFAULT
     },
-    Bug {
+    (CoreBug::SecondProposal, ["accepted"]) => Bug {
         name: "second-proposal",
         label: "Accept a second PRE-PREPARE",
         behaviour: "A backup accepts a second request for the same view and sequence number.",
@@ -54,7 +55,7 @@ pub(crate) const BUGS: &[Bug] = &[
         violates: &["No equivocation", "Unique certificate", "Agreement", "Execution agreement"],
         ..DEFAULT
     },
-    Bug {
+    (CoreBug::LowestView, ["began-view"]) => Bug {
         name: "lowest-view",
         label: "Keep the lowest view’s request",
         behaviour: "A new view keeps the request that was prepared in the lowest view instead of the highest.",
@@ -65,7 +66,7 @@ pub(crate) const BUGS: &[Bug] = &[
         found_by_model_check: false,
         ..DEFAULT
     },
-    Bug {
+    (CoreBug::OutOfOrder, ["executed"]) => Bug {
         name: "out-of-order",
         label: "Execute out of order",
         behaviour: "A replica executes a request as soon as it is committed, even if lower sequence numbers are missing.",
@@ -82,7 +83,7 @@ pub(crate) const BUGS: &[Bug] = &[
         found_by_model_check: false,
         ..DEFAULT
     },
-    Bug {
+    (CoreBug::FirstReply, ["accepted-answer"]) => Bug {
         name: "first-reply",
         label: "Accept the first reply",
         behaviour: "A client accepts the first reply instead of waiting for f + 1 matching ones.",
@@ -91,7 +92,7 @@ pub(crate) const BUGS: &[Bug] = &[
         violates: &["Reply correctness"],
         ..DEFAULT
     },
-    Bug {
+    (CoreBug::NoWatermarks, ["counted-prepare", "counted-commit"]) => Bug {
         name: "no-watermarks",
         label: "Ignore the watermarks",
         behaviour: "A replica accepts any sequence number, however high.",
@@ -100,7 +101,7 @@ pub(crate) const BUGS: &[Bug] = &[
         violates: &["Bounded logs"],
         ..DEFAULT
     },
-    Bug {
+    (CoreBug::TooManyFaults, ["began-to-lie"]) => Bug {
         name: "too-many-liars",
         label: "Make f + 1 replicas Byzantine",
         behaviour: "The first f + 1 replicas collude: the primary equivocates, and all of them vote for both requests.",
@@ -111,7 +112,7 @@ pub(crate) const BUGS: &[Bug] = &[
         found_by_model_check: false,
         ..DEFAULT
     },
-    Bug {
+    (CoreBug::NoCommitPhase, ["committed-early"]) => Bug {
         name: "no-commit-phase",
         label: "Skip the commit phase",
         behaviour: "A replica executes a request as soon as it is prepared, without waiting for 2f + 1 COMMITs.",
@@ -129,33 +130,4 @@ pub(crate) const BUGS: &[Bug] = &[
         found_by_model_check: false,
         ..DEFAULT
     },
-];
-
-/// For each bug, the codes of the notes (log events) that reveal it.
-pub(crate) const REVEALING_NOTES: &[(&str, &[&str])] = &[
-    ("too-few-replicas", &["prepared", "committed"]),
-    ("primary-prepares", &["prepared"]),
-    ("second-proposal", &["accepted"]),
-    ("lowest-view", &["began-view"]),
-    ("out-of-order", &["executed"]),
-    ("first-reply", &["accepted-answer"]),
-    ("no-watermarks", &["counted-prepare", "counted-commit"]),
-    ("too-many-liars", &["began-to-lie"]),
-    ("no-commit-phase", &["committed-early"]),
-];
-
-/// The core's variant for an injected bug.
-pub(crate) fn core_bug(bug: &Bug) -> CoreBug {
-    match bug.name {
-        "too-few-replicas" => CoreBug::TooFewReplicas,
-        "primary-prepares" => CoreBug::PrimaryPrepares,
-        "second-proposal" => CoreBug::SecondProposal,
-        "lowest-view" => CoreBug::LowestView,
-        "out-of-order" => CoreBug::OutOfOrder,
-        "first-reply" => CoreBug::FirstReply,
-        "too-many-liars" => CoreBug::TooManyFaults,
-        "no-commit-phase" => CoreBug::NoCommitPhase,
-        "no-watermarks" => CoreBug::NoWatermarks,
-        other => unreachable!("unknown bug {other}"),
-    }
 }

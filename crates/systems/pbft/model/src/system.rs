@@ -103,7 +103,7 @@ pub(crate) const SPEC: Spec = Spec {
         },
         NodeConditions { prefixes: &["c"], examples: &["answered 7", "done 2"] },
     ],
-    sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::REVEALING_NOTES },
+    sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::NOTES },
     key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
     rules: Rules(&[include_str!("rules.txt")]),
 };

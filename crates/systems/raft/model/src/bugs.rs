@@ -3,9 +3,11 @@
 
 use view_model::Bug;
 
-/// All bugs, in the order of the menu; `crates/cli/tests/bugs/raft.md` has a row for each.
-pub(crate) const BUGS: &[Bug] = &[
-    Bug {
+// `crates/cli/tests/bugs/raft.md` has a row for each. The bug without a variant is in the store.
+view_model::bugs! {
+    type Variant = Option<raft::Bug>;
+
+    (Some(raft::Bug::VoteNotDurable), ["granted_vote"]) => Bug {
         name: "vote-not-durable",
         label: "Vote before fsync",
         behaviour: "A server sends its vote before the vote is on disk.",
@@ -15,7 +17,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: true,
     },
-    Bug {
+    (Some(raft::Bug::OldTermCommit), ["committed"]) => Bug {
         name: "old-term-commit",
         label: "Commit old-term entries by counting replicas",
         behaviour: "A leader commits any entry that a majority stores, whatever its term.",
@@ -25,7 +27,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: false,
     },
-    Bug {
+    (Some(raft::Bug::CommitPastMatch), ["learned_commit"]) => Bug {
         name: "commit-past-match",
         label: "Commit beyond the matched prefix",
         behaviour: "A follower commits up to the end of its log, although AppendEntries matched only part of it.",
@@ -39,7 +41,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[("max-inflight", "4")],
         found_by_model_check: true,
     },
-    Bug {
+    (Some(raft::Bug::LongerLogOnly), ["granted_vote"]) => Bug {
         name: "longer-log-only",
         label: "Compare logs by length only",
         behaviour: "A voter compares the lengths of the logs and ignores the terms of their last entries.",
@@ -49,7 +51,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: false,
     },
-    Bug {
+    (Some(raft::Bug::TruncateAlways), ["stored dropped_from"]) => Bug {
         name: "truncate-always",
         label: "Truncate the log on every AppendEntries",
         behaviour: "A follower deletes everything after the received entries, even without a conflict.",
@@ -59,7 +61,10 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: true,
     },
-    Bug {
+    (
+        Some(raft::Bug::HalfQuorum),
+        ["counted_vote", "counted_pre_vote", "won", "committed", "lost_quorum"],
+    ) => Bug {
         name: "half-quorum",
         label: "Quorum of half the servers",
         behaviour: "Half of the servers, rounded down, count as a majority.",
@@ -69,7 +74,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: true,
     },
-    Bug {
+    (Some(raft::Bug::VoteCleared), ["stepped_down led=false", "granted_vote"]) => Bug {
         name: "vote-cleared",
         label: "Clear votedFor when stepping down",
         behaviour: "A server that steps down forgets its vote, although the term is unchanged.",
@@ -79,7 +84,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[("pre-vote", "on")],
         found_by_model_check: true,
     },
-    Bug {
+    (Some(raft::Bug::VotesCountedTwice), ["counted_vote", "won"]) => Bug {
         name: "votes-counted-twice",
         label: "Count duplicate votes",
         behaviour: "A candidate counts every reply, even a second one from the same server.",
@@ -89,7 +94,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: true,
     },
-    Bug {
+    (Some(raft::Bug::OldAppendReply), ["matched", "committed"]) => Bug {
         name: "old-append-reply",
         label: "Accept replies from an old term",
         behaviour: "A leader counts replies to AppendEntries that it sent in an earlier term.",
@@ -99,7 +104,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: true,
     },
-    Bug {
+    (Some(raft::Bug::FixedTimeout), ["campaigned", "pre_campaigned"]) => Bug {
         name: "fixed-timeout",
         label: "Fixed election timeout",
         behaviour: "All servers use the same election timeout, without randomization.",
@@ -109,7 +114,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: false,
     },
-    Bug {
+    (Some(raft::Bug::LearnerRefusesVote), ["refused_vote"]) => Bug {
         name: "learner-refuses-vote",
         label: "Learners refuse to vote",
         behaviour: "A server that considers itself a learner denies every vote.",
@@ -119,7 +124,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[("spare", "1")],
         found_by_model_check: false,
     },
-    Bug {
+    (Some(raft::Bug::NoCheckQuorum), []) => Bug {
         name: "no-check-quorum",
         label: "Leader stickiness without CheckQuorum",
         behaviour: "A leader stays although no majority replies, and its followers ignore candidates.",
@@ -129,7 +134,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[("ignore-candidates", "on"), ("step-down", "on")],
         found_by_model_check: false,
     },
-    Bug {
+    (None, []) => Bug {
         name: "repeat-applied",
         label: "No duplicate detection",
         behaviour: "A request that appears twice in the log is applied twice, even with a session.",
@@ -139,7 +144,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[("sessions", "on")],
         found_by_model_check: false,
     },
-    Bug {
+    (Some(raft::Bug::ChangeBeforeFirstCommit), ["appended_configuration"]) => Bug {
         name: "change-without-own-commit",
         label: "Change membership before the first commit",
         behaviour: "A new leader changes the membership before it has committed an entry in its term.",
@@ -155,7 +160,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[("spare", "1")],
         found_by_model_check: false,
     },
-    Bug {
+    (Some(raft::Bug::UnionMajority), ["counted_vote", "won", "committed"]) => Bug {
         name: "union-majority",
         label: "Single majority in joint consensus",
         behaviour: "In a joint configuration, a majority of all old and new servers combined is a quorum.",
@@ -165,7 +170,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[("spare", "2")],
         found_by_model_check: false,
     },
-    Bug {
+    (Some(raft::Bug::PreVoteCounted), ["counted_vote", "won", "committed"]) => Bug {
         name: "pre-vote-counted",
         label: "Count a pre-vote as a vote",
         behaviour: "A candidate counts granted pre-votes as real votes.",
@@ -175,7 +180,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[("pre-vote", "on")],
         found_by_model_check: true,
     },
-    Bug {
+    (Some(raft::Bug::ReadBeforeFirstCommit), ["read_ready"]) => Bug {
         name: "read-without-own-commit",
         label: "Serve reads before the first commit",
         behaviour: "A new leader serves reads before it has committed an entry in its term.",
@@ -185,7 +190,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[("reads", "read-index")],
         found_by_model_check: false,
     },
-    Bug {
+    (Some(raft::Bug::LeaseWithoutDrift), ["read_ready"]) => Bug {
         name: "lease-without-drift",
         label: "Leases ignore clock drift",
         behaviour: "A lease lasts a full election timeout, as if all clocks ran at the same rate.",
@@ -195,7 +200,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[("ignore-candidates", "on"), ("reads", "lease")],
         found_by_model_check: false,
     },
-    Bug {
+    (Some(raft::Bug::SuffixDropped), ["installed_snapshot"]) => Bug {
         name: "suffix-dropped",
         label: "InstallSnapshot always discards the log",
         behaviour: "A follower discards its whole log, even the entries that follow the snapshot.",
@@ -205,7 +210,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[("snapshot-count", "2")],
         found_by_model_check: false,
     },
-    Bug {
+    (Some(raft::Bug::SessionsNotSaved), ["saved_snapshot"]) => Bug {
         name: "sessions-not-saved",
         label: "Snapshots omit sessions",
         behaviour: "A snapshot contains the keys and values, but not the client sessions.",
@@ -215,7 +220,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[("snapshot-count", "2"), ("sessions", "on")],
         found_by_model_check: false,
     },
-    Bug {
+    (Some(raft::Bug::AckBeforeDisk), ["stored"]) => Bug {
         name: "ack-before-disk",
         label: "Acknowledge entries before fsync",
         behaviour: "A follower acknowledges entries before they are on disk.",
@@ -225,7 +230,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: true,
     },
-    Bug {
+    (Some(raft::Bug::ReplyBeforeCommit), ["accepted", "answered", "heard"]) => Bug {
         name: "answer-before-commit",
         label: "Reply before commit",
         behaviour: "A leader replies to a client as soon as the request is in its own log.",
@@ -235,7 +240,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: true,
     },
-    Bug {
+    (Some(raft::Bug::LogsNotCompared), ["granted_vote", "would_grant_vote"]) => Bug {
         name: "logs-not-compared",
         label: "Vote without comparing logs",
         behaviour: "A server votes for a candidate even if its own log is more up to date.",
@@ -245,7 +250,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: true,
     },
-    Bug {
+    (Some(raft::Bug::SecondVote), ["granted_vote"]) => Bug {
         name: "second-vote",
         label: "Vote twice in a term",
         behaviour: "A server ignores votedFor, and votes for every candidate of a term.",
@@ -255,7 +260,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: true,
     },
-    Bug {
+    (Some(raft::Bug::OldTermAppend), ["stored"]) => Bug {
         name: "old-term-append",
         label: "Accept AppendEntries from an old term",
         behaviour: "A follower accepts AppendEntries whose term is lower than its own.",
@@ -265,7 +270,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: true,
     },
-    Bug {
+    (Some(raft::Bug::PreviousUnchecked), ["stored", "learned_commit"]) => Bug {
         name: "previous-unchecked",
         label: "No check of the previous entry",
         behaviour: "A follower appends entries without checking that the entry before them has prevLogTerm.",
@@ -275,7 +280,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: false,
     },
-    Bug {
+    (Some(raft::Bug::TermNotSaved), ["started", "granted_vote"]) => Bug {
         name: "term-not-saved",
         label: "currentTerm is not persisted",
         behaviour: "A server keeps currentTerm only in memory, and restarts in term 0.",
@@ -293,67 +298,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: true,
     },
-];
-
-/// The core's variant for each of [`BUGS`], in the same order; `None` for the bug in the store.
-pub(crate) const CORE_BUGS: &[Option<raft::Bug>] = &[
-    Some(raft::Bug::VoteNotDurable),
-    Some(raft::Bug::OldTermCommit),
-    Some(raft::Bug::CommitPastMatch),
-    Some(raft::Bug::LongerLogOnly),
-    Some(raft::Bug::TruncateAlways),
-    Some(raft::Bug::HalfQuorum),
-    Some(raft::Bug::VoteCleared),
-    Some(raft::Bug::VotesCountedTwice),
-    Some(raft::Bug::OldAppendReply),
-    Some(raft::Bug::FixedTimeout),
-    Some(raft::Bug::LearnerRefusesVote),
-    Some(raft::Bug::NoCheckQuorum),
-    None,
-    Some(raft::Bug::ChangeBeforeFirstCommit),
-    Some(raft::Bug::UnionMajority),
-    Some(raft::Bug::PreVoteCounted),
-    Some(raft::Bug::ReadBeforeFirstCommit),
-    Some(raft::Bug::LeaseWithoutDrift),
-    Some(raft::Bug::SuffixDropped),
-    Some(raft::Bug::SessionsNotSaved),
-    Some(raft::Bug::AckBeforeDisk),
-    Some(raft::Bug::ReplyBeforeCommit),
-    Some(raft::Bug::LogsNotCompared),
-    Some(raft::Bug::SecondVote),
-    Some(raft::Bug::OldTermAppend),
-    Some(raft::Bug::PreviousUnchecked),
-    Some(raft::Bug::TermNotSaved),
-];
-
-/// The event log entries that each bug affects, by their stored trace codes.
-pub(crate) const AFFECTED_NOTES: &[(&str, &[&str])] = &[
-    ("vote-not-durable", &["granted_vote"]),
-    ("old-term-commit", &["committed"]),
-    ("commit-past-match", &["learned_commit"]),
-    ("longer-log-only", &["granted_vote"]),
-    ("truncate-always", &["stored dropped_from"]),
-    ("half-quorum", &["counted_vote", "counted_pre_vote", "won", "committed", "lost_quorum"]),
-    ("vote-cleared", &["stepped_down led=false", "granted_vote"]),
-    ("votes-counted-twice", &["counted_vote", "won"]),
-    ("old-append-reply", &["matched", "committed"]),
-    ("fixed-timeout", &["campaigned", "pre_campaigned"]),
-    ("learner-refuses-vote", &["refused_vote"]),
-    ("change-without-own-commit", &["appended_configuration"]),
-    ("union-majority", &["counted_vote", "won", "committed"]),
-    ("pre-vote-counted", &["counted_vote", "won", "committed"]),
-    ("read-without-own-commit", &["read_ready"]),
-    ("lease-without-drift", &["read_ready"]),
-    ("suffix-dropped", &["installed_snapshot"]),
-    ("sessions-not-saved", &["saved_snapshot"]),
-    ("ack-before-disk", &["stored"]),
-    ("answer-before-commit", &["accepted", "answered", "heard"]),
-    ("logs-not-compared", &["granted_vote", "would_grant_vote"]),
-    ("second-vote", &["granted_vote"]),
-    ("old-term-append", &["stored"]),
-    ("previous-unchecked", &["stored", "learned_commit"]),
-    ("term-not-saved", &["started", "granted_vote"]),
-];
+}
 
 #[cfg(test)]
 mod tests {
@@ -362,7 +307,6 @@ mod tests {
 
     #[test]
     fn bugs_name_known_invariants() {
-        assert_eq!(BUGS.len(), CORE_BUGS.len());
         let config = ClusterConfig::new(3, 1).with_workload(|workload| {
             (workload.sessions, workload.reads) = (true, kv_server::ReadMode::ReadIndex);
         });

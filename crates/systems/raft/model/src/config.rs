@@ -9,7 +9,7 @@ use run_format::duration::show_us;
 use system_api::{Config, NodeGroup, Roster, SettingError, Settings};
 use verify::NamedSystem;
 
-use crate::bugs::{BUGS, CORE_BUGS};
+use crate::bugs::core_bug;
 use crate::given;
 use crate::settings::{SERVERS_MAX, SETTINGS};
 use crate::system::RaftKv;
@@ -112,8 +112,7 @@ impl ClusterConfig {
             "local" => ReadMode::Local,
             _ => ReadMode::Log,
         };
-        let bug = settings.bug().and_then(|bug| BUGS.iter().position(|known| known == bug));
-        let bug = bug.map(|at| CORE_BUGS[at]);
+        let bug = settings.bug().map(core_bug);
         let raft = raft::Config {
             election,
             heartbeat,

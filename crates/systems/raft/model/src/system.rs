@@ -51,7 +51,7 @@ pub(crate) const SPEC: Spec = Spec {
     node_conditions: &[],
     sentences: Sentences {
         files: &[include_str!("notes.txt"), raft_view::SENTENCES],
-        bug_notes: bugs::AFFECTED_NOTES,
+        bug_notes: bugs::NOTES,
     },
     key_notes: KeyNotes(&[include_str!("key_notes.txt"), raft_view::KEY_NOTES]),
     rules: Rules(&[raft_view::RULES, include_str!("rules.txt")]),

@@ -5,8 +5,10 @@ use view_model::Bug;
 
 use crate::invariants::{MUTUAL_EXCLUSION, NO_ORPHANED_LOCK, NO_STALE_WRITE, OWNERSHIP};
 
-pub(crate) const BUGS: &[Bug] = &[
-    Bug {
+view_model::bugs! {
+    type Variant = redis::Bug;
+
+    (redis::Bug::PlainDel, ["deleted"]) => Bug {
         name: "plain-del",
         label: "Release with DEL",
         behaviour: "A client deletes the lock without comparing its token.",
@@ -16,7 +18,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: true,
     },
-    Bug {
+    (redis::Bug::GetThenDel, ["deleted"]) => Bug {
         name: "get-then-del",
         label: "Release with GET, then DEL",
         behaviour: "A client compares the token with GET, and deletes in a second command.",
@@ -26,7 +28,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: true,
     },
-    Bug {
+    (redis::Bug::FullValidity, ["acquired", "extended"]) => Bug {
         name: "full-validity",
         label: "Ignore the time spent acquiring",
         behaviour: "A client counts the whole TTL from the last reply, without elapsed time or drift.",
@@ -36,7 +38,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: false,
     },
-    Bug {
+    (redis::Bug::NoRestartDelay, ["restarted"]) => Bug {
         name: "no-restart-delay",
         label: "Skip the restart delay",
         behaviour: "A server without persistence accepts commands immediately after a restart.",
@@ -46,7 +48,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[("persistence", "off"), ("ttl", "10s"), ("restart-delay", "11s")],
         found_by_model_check: true,
     },
-    Bug {
+    (redis::Bug::WallClockExpiry, ["expired"]) => Bug {
         name: "wall-clock-expiry",
         label: "Let a clock jump expire the lock",
         behaviour: "Keys expire by the wall clock, although monotonic expiry is configured.",
@@ -56,7 +58,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[("expiry-clock", "monotonic")],
         found_by_model_check: false,
     },
-    Bug {
+    (redis::Bug::FenceUnchecked, ["write-accepted"]) => Bug {
         name: "fence-unchecked",
         label: "Storage ignores fencing tokens",
         behaviour: "The storage accepts a write without comparing its fencing token.",
@@ -66,7 +68,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[("deployment", "single"), ("servers", "auto"), ("fencing", "on")],
         found_by_model_check: true,
     },
-    Bug {
+    (redis::Bug::WaitIgnored, ["waited"]) => Bug {
         name: "wait-ignored",
         label: "Ignore the result of WAIT",
         behaviour: "A client takes the lock even if WAIT reports too few replicas.",
@@ -76,7 +78,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[("deployment", "sentinel"), ("servers", "auto"), ("wait-replicas", "1")],
         found_by_model_check: false,
     },
-    Bug {
+    (redis::Bug::OrphanWatchdog, ["ended why=interrupted"]) => Bug {
         name: "orphan-watchdog",
         label: "Watchdog outlives its worker",
         behaviour: "An interrupted worker neither releases the lock nor stops its watchdog.",
@@ -86,7 +88,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[("watchdog", "on")],
         found_by_model_check: false,
     },
-    Bug {
+    (redis::Bug::ExpiryIgnored, ["expired"]) => Bug {
         name: "expiry-ignored",
         label: "Keep working after the lock expires",
         behaviour: "A worker never checks its validity time, and continues until its work is done.",
@@ -96,32 +98,4 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[("watchdog", "off"), ("ttl", "5s"), ("work", "8s")],
         found_by_model_check: false,
     },
-];
-
-/// For each bug, the codes of the notes (log events) that show its effect.
-pub(crate) const BUG_NOTES: &[(&str, &[&str])] = &[
-    ("plain-del", &["deleted"]),
-    ("get-then-del", &["deleted"]),
-    ("full-validity", &["acquired", "extended"]),
-    ("no-restart-delay", &["restarted"]),
-    ("wall-clock-expiry", &["expired"]),
-    ("fence-unchecked", &["write-accepted"]),
-    ("wait-ignored", &["waited"]),
-    ("orphan-watchdog", &["ended why=interrupted"]),
-    ("expiry-ignored", &["expired"]),
-];
-
-pub(crate) fn core_bug(bug: &Bug) -> redis::Bug {
-    match bug.name {
-        "plain-del" => redis::Bug::PlainDel,
-        "get-then-del" => redis::Bug::GetThenDel,
-        "full-validity" => redis::Bug::FullValidity,
-        "no-restart-delay" => redis::Bug::NoRestartDelay,
-        "wall-clock-expiry" => redis::Bug::WallClockExpiry,
-        "fence-unchecked" => redis::Bug::FenceUnchecked,
-        "wait-ignored" => redis::Bug::WaitIgnored,
-        "orphan-watchdog" => redis::Bug::OrphanWatchdog,
-        "expiry-ignored" => redis::Bug::ExpiryIgnored,
-        other => unreachable!("{other} is not in the table"),
-    }
 }

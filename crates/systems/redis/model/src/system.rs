@@ -56,7 +56,7 @@ pub(crate) const SPEC: Spec = Spec {
     message_kinds: messages::KINDS,
     role_aliases: status::ROLE_ALIASES,
     node_conditions: status::NODE_CONDITIONS,
-    sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::BUG_NOTES },
+    sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::NOTES },
     key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
     rules: Rules(&[include_str!("rules.txt")]),
 };

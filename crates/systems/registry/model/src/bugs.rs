@@ -9,8 +9,10 @@ use crate::invariants::{
 
 const SINGLE: (&str, &str) = ("backend", "single");
 
-pub(crate) const BUGS: &[Bug] = &[
-    Bug {
+view_model::bugs! {
+    type Variant = registry::Bug;
+
+    (registry::Bug::HeartbeatResurrects, ["added"]) => Bug {
         name: "heartbeat-resurrects",
         label: "Register on any heartbeat",
         behaviour: "A heartbeat from an unknown instance registers it, even after it has deregistered.",
@@ -20,7 +22,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[SINGLE],
         found_by_model_check: true,
     },
-    Bug {
+    (registry::Bug::SilentRecovery, ["health health=passing"]) => Bug {
         name: "silent-recovery",
         label: "Do not report recovery",
         behaviour: "The index stays the same when a critical instance becomes passing again.",
@@ -30,7 +32,10 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[SINGLE, ("discovery", "watch")],
         found_by_model_check: false,
     },
-    Bug {
+    (
+        registry::Bug::WallClockExpiry,
+        ["health health=critical cause=ttl", "removed why=expired"],
+    ) => Bug {
         name: "wall-clock-expiry",
         label: "Measure leases by the wall clock",
         behaviour: "The registry measures the age of a heartbeat by its wall clock.",
@@ -40,7 +45,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[SINGLE],
         found_by_model_check: false,
     },
-    Bug {
+    (registry::Bug::NoSelfPreservation, ["removed why=expired"]) => Bug {
         name: "no-self-preservation",
         label: "Evict without a limit",
         behaviour: "A peer evicts every expired lease, although self-preservation is configured.",
@@ -50,7 +55,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[("backend", "available"), ("self-preservation", "on")],
         found_by_model_check: false,
     },
-    Bug {
+    (registry::Bug::InitiallyPassing, ["added"]) => Bug {
         name: "initially-passing",
         label: "Start as passing",
         behaviour: "A new instance is passing before its first health check.",
@@ -60,7 +65,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[SINGLE, ("check-interval", "1s"), ("check-timeout", "100ms")],
         found_by_model_check: false,
     },
-    Bug {
+    (registry::Bug::IgnoreHealth, ["failed"]) => Bug {
         name: "ignore-health",
         label: "Ignore health when balancing",
         behaviour: "A caller balances over all listed instances, including critical ones.",
@@ -70,7 +75,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[SINGLE],
         found_by_model_check: false,
     },
-    Bug {
+    (registry::Bug::LateReply, ["index-went-back"]) => Bug {
         name: "late-reply",
         label: "Accept late replies",
         behaviour: "A caller accepts the reply to a query that has already timed out.",
@@ -80,7 +85,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[SINGLE],
         found_by_model_check: true,
     },
-    Bug {
+    (registry::Bug::MergeLists, ["listed"]) => Bug {
         name: "merge-lists",
         label: "Never drop an instance",
         behaviour: "A caller adds the instances of a new list to its old one, and removes none.",
@@ -90,7 +95,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: false,
     },
-    Bug {
+    (registry::Bug::NoReregistration, ["forgotten"]) => Bug {
         name: "no-reregistration",
         label: "Register only once",
         behaviour: "An instance ignores that its heartbeat was rejected, and keeps sending heartbeats.",
@@ -100,32 +105,4 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: false,
     },
-];
-
-/// For each bug, patterns (a trace code and fields) for the events in which it takes effect.
-pub(crate) const NOTES: &[(&str, &[&str])] = &[
-    ("heartbeat-resurrects", &["added"]),
-    ("silent-recovery", &["health health=passing"]),
-    ("wall-clock-expiry", &["health health=critical cause=ttl", "removed why=expired"]),
-    ("no-self-preservation", &["removed why=expired"]),
-    ("initially-passing", &["added"]),
-    ("ignore-health", &["failed"]),
-    ("late-reply", &["index-went-back"]),
-    ("merge-lists", &["listed"]),
-    ("no-reregistration", &["forgotten"]),
-];
-
-pub(crate) fn to_core(bug: &Bug) -> registry::Bug {
-    match bug.name {
-        "heartbeat-resurrects" => registry::Bug::HeartbeatResurrects,
-        "silent-recovery" => registry::Bug::SilentRecovery,
-        "wall-clock-expiry" => registry::Bug::WallClockExpiry,
-        "no-self-preservation" => registry::Bug::NoSelfPreservation,
-        "initially-passing" => registry::Bug::InitiallyPassing,
-        "ignore-health" => registry::Bug::IgnoreHealth,
-        "late-reply" => registry::Bug::LateReply,
-        "merge-lists" => registry::Bug::MergeLists,
-        "no-reregistration" => registry::Bug::NoReregistration,
-        other => unreachable!("unknown bug {other}"),
-    }
 }

@@ -78,7 +78,7 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, SettingError> {
         request_timeout: duration("request-timeout"),
         retries: settings.number("retries"),
         ejection: settings.optional_number("eject-after").map(ejection),
-        bug: settings.bug().map(bugs::to_core),
+        bug: settings.bug().map(bugs::core_bug),
     };
     let conflict = node_conflict(&config).or_else(|| backend_conflict(&config));
     conflict.map_or(Ok(config), |(key, reason)| Err(SettingError::new(key, reason)))

@@ -4,9 +4,10 @@
 
 use view_model::Bug;
 
-/// All injected bugs, in menu order.
-pub(crate) const BUGS: &[Bug] = &[
-    Bug {
+view_model::bugs! {
+    type Variant = CoreBug;
+
+    (CoreBug::Zab(zab::Bug::AckBeforeDisk), ["acknowledged", "acknowledged_leader"]) => Bug {
         name: "ack-before-disk",
         label: "ACK before fsync",
         behaviour: "A server acknowledges a proposal before it is on disk.",
@@ -16,7 +17,10 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: true,
     },
-    Bug {
+    (
+        CoreBug::Zab(zab::Bug::CounterOnly),
+        ["changed_vote", "began_synchronisation", "truncated"],
+    ) => Bug {
         name: "counter-only",
         label: "Votes ignore the epoch",
         behaviour: "Votes compare only the zxid counter, and the leader does not check whether a follower is ahead of it.",
@@ -26,7 +30,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: false,
     },
-    Bug {
+    (CoreBug::Zab(zab::Bug::NoTrunc), ["left_ahead"]) => Bug {
         name: "no-trunc",
         label: "No TRUNC",
         behaviour: "A follower keeps proposals that are not in its leader's history.",
@@ -43,7 +47,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: false,
     },
-    Bug {
+    (CoreBug::Zab(zab::Bug::ServeWithoutQuorum), []) => Bug {
         name: "serve-without-quorum",
         label: "Leader ignores a lost quorum",
         behaviour: "The leader never checks that a quorum still follows it.",
@@ -53,7 +57,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: false,
     },
-    Bug {
+    (CoreBug::ZooKeeper(zookeeper::Bug::GlobalSequence), ["prepared"]) => Bug {
         name: "global-sequence",
         label: "Global sequence counter",
         behaviour: "One counter numbers all sequential znodes in the tree.",
@@ -63,7 +67,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: true,
     },
-    Bug {
+    (CoreBug::ZooKeeper(zookeeper::Bug::ListThenWatch), ["watches_before"]) => Bug {
         name: "list-then-watch",
         label: "Watch without an existence check",
         behaviour: "A client watches its predecessor without checking that it still exists.",
@@ -73,7 +77,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: false,
     },
-    Bug {
+    (CoreBug::ZooKeeper(zookeeper::Bug::IgnoreOwner), ["acts"]) => Bug {
         name: "ignore-owner",
         label: "No ephemeral owner check",
         behaviour: "A client leads with the lowest znode without checking that its current session owns it.",
@@ -83,7 +87,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: false,
     },
-    Bug {
+    (CoreBug::ZooKeeper(zookeeper::Bug::HoldWhileSuspended), ["suspended"]) => Bug {
         name: "act-while-suspended",
         label: "Client leads while disconnected",
         behaviour: "A disconnected client keeps leading, or using its lock, until it learns that its session has expired.",
@@ -93,7 +97,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: false,
     },
-    Bug {
+    (CoreBug::ZooKeeper(zookeeper::Bug::ServeAheadClient), ["moved"]) => Bug {
         name: "serve-ahead-client",
         label: "No zxid check on connect",
         behaviour: "A server accepts a client that has seen a later zxid than it has.",
@@ -103,7 +107,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: false,
     },
-    Bug {
+    (CoreBug::ZooKeeper(zookeeper::Bug::FollowerExpiry), ["expired_here"]) => Bug {
         name: "follower-expiry",
         label: "Any server expires sessions",
         behaviour: "Any server expires a session whose heartbeats no longer arrive at that server.",
@@ -113,7 +117,7 @@ pub(crate) const BUGS: &[Bug] = &[
         needs: &[],
         found_by_model_check: false,
     },
-];
+}
 
 /// An injected bug, as one of the two cores defines it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -124,33 +128,6 @@ pub(crate) enum CoreBug {
     ZooKeeper(zookeeper::Bug),
 }
 
-/// The core bug for each entry of [`BUGS`], in the same order.
-pub(crate) const CORE_BUGS: &[CoreBug] = &[
-    CoreBug::Zab(zab::Bug::AckBeforeDisk),
-    CoreBug::Zab(zab::Bug::CounterOnly),
-    CoreBug::Zab(zab::Bug::NoTrunc),
-    CoreBug::Zab(zab::Bug::ServeWithoutQuorum),
-    CoreBug::ZooKeeper(zookeeper::Bug::GlobalSequence),
-    CoreBug::ZooKeeper(zookeeper::Bug::ListThenWatch),
-    CoreBug::ZooKeeper(zookeeper::Bug::IgnoreOwner),
-    CoreBug::ZooKeeper(zookeeper::Bug::HoldWhileSuspended),
-    CoreBug::ZooKeeper(zookeeper::Bug::ServeAheadClient),
-    CoreBug::ZooKeeper(zookeeper::Bug::FollowerExpiry),
-];
-
-/// For each bug, the codes of the notes (log events) that reveal it.
-pub(crate) const REVEALING_NOTES: &[(&str, &[&str])] = &[
-    ("ack-before-disk", &["acknowledged", "acknowledged_leader"]),
-    ("counter-only", &["changed_vote", "began_synchronisation", "truncated"]),
-    ("no-trunc", &["left_ahead"]),
-    ("global-sequence", &["prepared"]),
-    ("list-then-watch", &["watches_before"]),
-    ("ignore-owner", &["acts"]),
-    ("act-while-suspended", &["suspended"]),
-    ("serve-ahead-client", &["moved"]),
-    ("follower-expiry", &["expired_here"]),
-];
-
 #[cfg(test)]
 mod tests {
     use system_api::ModelChecking;
@@ -160,7 +137,6 @@ mod tests {
 
     #[test]
     fn bugs_name_existing_invariants() {
-        assert_eq!(BUGS.len(), CORE_BUGS.len());
         let monitors = crate::invariants::all();
         let invariants: Vec<&str> =
             monitors.iter().map(|monitor| monitor.property().name).collect();

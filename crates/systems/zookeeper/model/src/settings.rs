@@ -9,7 +9,7 @@ use run_format::duration::show_us;
 use system_api::{NodeGroup, Roster, SettingError, SettingSpec, SettingValues, Settings};
 use zookeeper::{ClientConfig, Config, ConnectPolicy, ServerConfig};
 
-use crate::bugs::{BUGS, CORE_BUGS, CoreBug};
+use crate::bugs::{BUGS, CoreBug, core_bug};
 use crate::system::ZooKeeper;
 
 /// The maximum number of servers, including observers.
@@ -158,8 +158,7 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Config), SettingErro
     let us = |key| settings.duration_us(key).expect("the setting cannot be off");
     let (voters, total) = (byte(voters), byte(voters + observers));
     let tick_us = us("tick");
-    let bug = settings.bug().and_then(|bug| BUGS.iter().position(|other| other == bug));
-    let (zab_bug, bug) = match bug.map(|index| CORE_BUGS[index]) {
+    let (zab_bug, bug) = match settings.bug().map(core_bug) {
         Some(CoreBug::Zab(bug)) => (Some(bug), None),
         Some(CoreBug::ZooKeeper(bug)) => (None, Some(bug)),
         None => (None, None),

@@ -103,7 +103,7 @@ pub(crate) const SPEC: Spec = Spec {
     message_kinds: Message::KINDS,
     role_aliases: conditions::ROLE_ALIASES,
     node_conditions: conditions::NODE_CONDITIONS,
-    sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::REVEALING_NOTES },
+    sentences: Sentences { files: &[include_str!("notes.txt")], bug_notes: bugs::NOTES },
     key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
     rules: Rules(&[include_str!("rules.txt")]),
     ..Spec::new("zookeeper", "ZooKeeper")
