@@ -75,7 +75,7 @@ impl Workspace {
     pub(super) fn return_to_talk(&mut self, fx: &mut Effects) {
         if let Some(talk) = self.talk() {
             // The entry has the file of a deck that is too long for a link.
-            let entry = talk.entry.clone().parse(|| None);
+            let entry = talk.entry.clone().parse();
             self.restore(&entry, fx);
         }
     }

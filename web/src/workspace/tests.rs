@@ -17,7 +17,7 @@ fn history_entry_restores_interventions() {
         original.session.pause(fx);
         original.session.inject("crash s1", fx);
         original.session.seek(Seek::Step, fx);
-        restored.restore(&original.history_entry().parse(|| None), fx);
+        restored.restore(&original.history_entry().parse(), fx);
         assert_eq!(restored.pane().position().digest, original.pane().position().digest);
         assert_eq!(address(&restored), address(&original));
     }
@@ -44,7 +44,7 @@ fn replaced_runs_can_be_restored() {
         replace(&mut workspace, fx);
         assert_ne!(workspace.session.save(OpensAt::Start), expected, "{index}");
         let replaced = workspace.replaced.take().unwrap();
-        workspace.restore(&replaced.parse(|| None), fx);
+        workspace.restore(&replaced.parse(), fx);
         assert_eq!(workspace.session.save(OpensAt::Start), expected, "{index}");
     }
 }

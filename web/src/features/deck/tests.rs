@@ -96,7 +96,7 @@ fn slider_replays_without_captions() {
 #[test]
 fn link_and_reload_keep_slider_value() {
     let (mut linked, mut reloaded) = (open("&slide=holder&value=30s&pause=1"), workspace(""));
-    reloaded.restore(&linked.history_entry().parse(|| None), &mut Effects::default());
+    reloaded.restore(&linked.history_entry().parse(), &mut Effects::default());
     for workspace in [&mut linked, &mut reloaded] {
         assert_eq!(position(workspace), "slide=holder&value=30s&pause=1");
         let caption = workspace.captions().text().announcement();

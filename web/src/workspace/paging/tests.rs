@@ -239,7 +239,7 @@ fn reload_after_a_fault_keeps_the_way_back() {
     let expected = talk.screen();
     talk.inject("crash s1");
     let mut reloaded = Talk::open("#deck=raft");
-    reloaded.act(|page, fx| page.restore(&talk.0.history_entry().parse(|| None), fx));
+    reloaded.act(|page, fx| page.restore(&talk.0.history_entry().parse(), fx));
     assert_eq!(reloaded.screen(), talk.screen());
     reloaded.act(Workspace::return_to_script);
     assert_eq!(reloaded.screen(), expected);

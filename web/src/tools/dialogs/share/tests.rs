@@ -143,7 +143,7 @@ fn perform(act: Act, page: &mut Workspace, rng: &mut Rng) {
             }
         }
         Act::Reload => {
-            let entry = page.history_entry().parse(|| None);
+            let entry = page.history_entry().parse();
             *page = workspace("");
             page.restore(&entry, fx);
         }

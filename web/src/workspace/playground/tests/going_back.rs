@@ -19,7 +19,7 @@ impl User {
 #[test]
 fn back_keeps_the_run_that_it_leaves() {
     let mut user = User::play("raft");
-    let raft = user.0.history_entry().parse(|| None);
+    let raft = user.0.history_entry().parse();
     user.follow("#play=zookeeper");
     user.inject("crash c1");
     user.act(|page, fx| page.restore(&raft, fx));

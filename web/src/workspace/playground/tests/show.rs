@@ -183,7 +183,7 @@ fn one_undo_returns_to_the_earlier_run() {
 
 #[test]
 fn reload_keeps_the_experiment() {
-    let entry = User::at_second_step().0.history_entry().parse(|| None);
+    let entry = User::at_second_step().0.history_entry().parse();
     let mut user = User::open("");
     user.act(|page, fx| page.restore(&entry, fx));
     assert_eq!(user.0.playgrounds.suggested(user.0.pane()).unwrap().0.id, "lying-backup");
