@@ -299,16 +299,6 @@ impl Player {
         [self.step_narration.as_ref().or(active).or(held), other]
     }
 
-    /// Simulated seconds per real second at this moment.
-    pub(crate) fn current_speed(&self) -> f64 {
-        let auto = || match (&self.free_pace, &self.pace) {
-            (Some(pace), _) => pace.speed() / 1000.0,
-            (None, Some(pace)) => pace.speed((self.clock)()) / 1000.0,
-            (None, None) => 0.0,
-        };
-        self.speed.unwrap_or_else(auto)
-    }
-
     /// Advances the active run by one frame, and at Auto speed also the other one. Returns the
     /// reason if it stopped early.
     pub(crate) fn advance(
