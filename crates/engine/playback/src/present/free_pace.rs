@@ -107,11 +107,6 @@ impl FreePace {
         self.hold.pass(passed_ms)
     }
 
-    /// The current speed, in simulated microseconds per real millisecond.
-    pub fn speed(&self) -> f64 {
-        self.stretch().0
-    }
-
     /// Plays for `passed_ms`, but not beyond `limit_us`, or until `has_time` returns false. Returns
     /// why the run stopped, if that matters.
     pub fn advance(
