@@ -19,7 +19,7 @@ impl User {
 #[test]
 fn back_keeps_the_run_that_it_leaves() {
     let mut user = User::play("raft");
-    let raft = user.0.history_entry().parse(|| None);
+    let raft = user.0.history_entry().parse();
     user.follow("#play=zookeeper");
     user.inject("crash c1");
     user.act(|page, fx| page.restore(&raft, fx));
@@ -36,7 +36,7 @@ fn acting_on_home_cluster_leaves_home_in_history() {
     let mut user = User::play("raft");
     user.act(Workspace::open_home);
     user.act(Workspace::act_on_home_cluster);
-    assert!(Destination::of_entry(user.0.replaced.unwrap(), || None) == Destination::Home);
+    assert!(Destination::of_entry(user.0.replaced.unwrap()) == Destination::Home);
 }
 
 #[test]
