@@ -1,4 +1,4 @@
-// Warnings about a run that opens, and the scenario that is suggested for a configuration file.
+// Warnings about a run that opens, and the error for a file that is no scenario.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -8,16 +8,6 @@ import { eventually } from "../lib/wait.mjs";
 const UNKNOWN = 'lab = "raft"\n[[action]]\nat = "1s"\ndo = "crash node1"\n';
 const UNUSED = 'lab = "redis"\n[config]\nwait-replicas = 1\n';
 const ZOO_CFG = "tickTime=2000\nsyncLimit=2\n";
-const SUGGESTED = `system = "zookeeper"
-
-# Settings that are not listed have Synod's defaults.
-[config]
-servers = 1 # not found, so the real default
-tick = "2000ms" # line 1
-sync-limit = 2 # line 2
-snapshot-count = 100000 # not found, so the real default
-ttl-nodes = "off" # not found, so the real default
-container-check = "60s" # not found, so the real default`;
 
 let synod;
 before(async () => {
@@ -61,29 +51,15 @@ test("an unused setting gets a banner in a run, a comparison and a deck", async 
   await page.done();
 });
 
-test("a chosen or dropped configuration file shows a scenario that opens", async () => {
+test("a chosen or dropped configuration file gets an error that points to the manual", async () => {
   const page = await synod.openPage();
-  const suggested = () => page.locator(".suggested-scenario").innerText();
   await page.setInputFiles("#file-field", { name: "zoo.cfg", mimeType: "text/plain", buffer: Buffer.from(ZOO_CFG) });
-  await eventually.equal(suggested, SUGGESTED);
-  await eventually.match(() => page.textContent(".bad-link"), /configuration file of ZooKeeper/);
+  await eventually.match(() => page.textContent(".bad-link"), /unknown field.*“Real settings”/);
   await page.evaluate(() => {
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File(["sentinel monitor mymaster 127.0.0.1 6379 2"], "sentinel.conf"));
     document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
   });
-  await eventually.match(suggested, /^system = "redis"\n\n#.*\n\[config\]\n(#.*\n)+persistence = "off" #.*\ndeployment = "sentinel" #/);
-  await page.click("text=Open this scenario");
-  await eventually.equal(() => page.inputValue("#system-field"), "redis");
-  assert.equal(await page.locator(".bad-link").count(), 0);
-  await page.done();
-});
-
-test("the editor shows the scenario with its line breaks", async () => {
-  const page = await synod.openPage();
-  await page.keyboard.press("e");
-  await page.fill("#editor-text", ZOO_CFG);
-  await page.click("#do-apply");
-  await eventually.equal(async () => (await page.innerText("#editor-wrong")).endsWith(SUGGESTED), true);
+  await eventually.match(() => page.textContent(".bad-link"), /invalid TOML.*“Real settings”/);
   await page.done();
 });

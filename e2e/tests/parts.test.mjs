@@ -214,13 +214,6 @@ test("a dialog waits for the tools, but Share needs no download", async () => {
   }
 });
 
-test("a configuration file waits for the tools, which recognise it", async () => {
-  const page = await openSaving();
-  const { error } = await api(page).open("tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/data\nclientPort=2181\n");
-  assert.match(error, /ZooKeeper/);
-  await page.done();
-});
-
 test("a link may name a scenario of another part by its title", async () => {
   const page = await openSaving({ hash: "scenario=redlock-cannot-fence-a-paused-holder" });
   assert.equal(await system(page).inputValue(), "redis");

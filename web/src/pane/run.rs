@@ -2,7 +2,6 @@
 
 use std::cell::OnceCell;
 
-use catalog::ReadError;
 use catalog::exercises::FAILED_CHECK;
 use catalog::links::{Form, Link, LinkContent, LinkedRuns};
 use playback::{Meaning, OpensAt, Simulation};
@@ -251,7 +250,7 @@ pub(crate) fn linked_runs(link: &Link) -> Result<&LinkedRuns, LoadError> {
     let is_too_large =
         |run: &SavedRun| link::is_too_large(&SavedRun { program: None, ..run.clone() });
     let cause = match &link.content {
-        LinkContent::Runs(runs) if is_too_large(&runs.first) => TOO_LARGE.to_owned().into(),
+        LinkContent::Runs(runs) if is_too_large(&runs.first) => TOO_LARGE.to_owned(),
         LinkContent::Runs(runs) => return Ok(runs),
         LinkContent::Unreadable(text) => text.error(),
         LinkContent::Scenario(_) => not_a_run("the address of a built-in scenario"),
@@ -263,8 +262,8 @@ pub(crate) fn linked_runs(link: &Link) -> Result<&LinkedRuns, LoadError> {
     Err(LoadError { cause, form: link.form })
 }
 
-fn not_a_run(content: &str) -> ReadError {
-    format!("This is {content}, not a run. Open it under Scenarios").into()
+fn not_a_run(content: &str) -> String {
+    format!("This is {content}, not a run. Open it under Scenarios")
 }
 
 /// A run with other code, and without the digests and the verdict that held for the old code.

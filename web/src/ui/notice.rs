@@ -2,7 +2,6 @@
 
 pub(crate) mod view;
 
-use catalog::ReadError;
 use catalog::links::Form;
 use yew::AttrValue;
 
@@ -26,7 +25,7 @@ pub(crate) enum Notice {
 /// Why a link or file failed to open.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct LoadError {
-    pub(crate) cause: ReadError,
+    pub(crate) cause: String,
     pub(crate) form: Form,
 }
 
@@ -45,7 +44,7 @@ impl Notice {
     pub(crate) fn dialog_text(&self) -> Option<AttrValue> {
         match self {
             Self::Text(text) => Some(text.clone()),
-            Self::LoadFailed(error) => Some(error.cause.to_string().into()),
+            Self::LoadFailed(error) => Some(error.cause.clone().into()),
             Self::AuthorNote(_)
             | Self::Diverged(_)
             | Self::InvalidSetting(..)

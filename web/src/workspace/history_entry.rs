@@ -180,6 +180,6 @@ fn stored_runs(link: &Link) -> Result<&LinkedRuns, String> {
     } else if let LinkContent::StoredDeck(_) = link.content {
         Err(NO_STORED_DECK.to_owned())
     } else {
-        run::linked_runs(link).map_err(|error| error.cause.message)
+        run::linked_runs(link).map_err(|error| error.cause)
     }
 }

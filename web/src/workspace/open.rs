@@ -210,7 +210,7 @@ impl Workspace {
     /// Opens a link or a file. An error is also shown as a notice.
     pub(crate) fn open_link(&mut self, link: &Link, fx: &mut Effects) -> Result<(), String> {
         let options = link.options;
-        let failure = |cause: String| LoadError { cause: cause.into(), form: link.form };
+        let failure = |cause: String| LoadError { cause, form: link.form };
         match &link.content {
             LinkContent::Runs(_) | LinkContent::Unreadable(_) => self.open_linked_runs(link, fx)?,
             LinkContent::Scenario(scenario) => {
@@ -282,7 +282,7 @@ impl Workspace {
 
 /// Shows the error as a notice, and returns its message.
 fn report(error: LoadError, fx: &mut Effects) -> String {
-    let message = error.cause.to_string();
+    let message = error.cause.clone();
     fx.show(Notice::LoadFailed(error));
     message
 }

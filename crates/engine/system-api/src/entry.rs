@@ -5,7 +5,6 @@ use verify::fuzz::Fuzzer;
 use verify::model_check::ModelChecker;
 use view_model::Bug;
 
-use crate::config_file::RecogniseFn;
 use crate::recording::ReplayFn;
 use crate::{Scenario, Sentences, Spec, SystemRef, Tracer};
 
@@ -42,8 +41,6 @@ pub struct SystemEntry {
     pub has_history: bool,
     /// Replays the recording of a real server.
     pub replay: Option<ReplayFn>,
-    /// Recognises the configuration files of the real system.
-    pub config_file: Option<RecogniseFn>,
 }
 
 impl SystemEntry {
@@ -64,7 +61,6 @@ impl SystemEntry {
             tracer: None,
             has_history: false,
             replay: None,
-            config_file: None,
         }
     }
 }

@@ -43,7 +43,6 @@ mod any_state;
 mod button;
 mod cluster;
 mod command_line;
-pub mod config_file;
 pub mod copies;
 mod data;
 mod description;

@@ -5,7 +5,6 @@
 //! fuzzer and the shared tests find it there. A deck ([`decks::COURSE`]) is optional.
 
 pub mod batch;
-mod config_file;
 mod counterpart;
 pub mod decks;
 mod differences;
@@ -27,7 +26,6 @@ pub mod user_node;
 pub mod verdict;
 mod with_rule;
 
-pub use config_file::ReadError;
 pub use counterpart::{Counterpart, counterpart, names_message, without_target};
 pub use differences::differences;
 pub use exercises;

@@ -63,13 +63,10 @@ fn scenario_title_needs_every_system() {
 }
 
 #[test]
-fn config_file_needs_every_system() {
-    assert_eq!(names("tickTime=2000\ninitLimit=10\n").len(), LISTINGS.len());
-}
-
-#[test]
-fn config_file_of_one_line_needs_every_system() {
-    assert_eq!(names("tickTime=2000\n").len(), LISTINGS.len());
+fn foreign_file_needs_nothing() {
+    let text = "tickTime=2000\ninitLimit=10\n";
+    assert_eq!(names(text), [""; 0]);
+    assert!(!Link::parse(text).needs_tools());
 }
 
 #[test]

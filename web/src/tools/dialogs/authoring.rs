@@ -188,8 +188,7 @@ fn open_run(
     workspace: &mut Workspace,
     fx: &mut Effects,
 ) -> Result<(), (usize, String)> {
-    let runs = linked_runs(link)
-        .map_err(|error| locate(file::read(text).err(), error.cause.to_string()))?;
+    let runs = linked_runs(link).map_err(|error| locate(file::read(text).err(), error.cause))?;
     let saved = &runs.first;
     workspace.open_in_place(saved.clone(), fx).map_err(|message| {
         let system = catalog::require_system(&saved.system).ok();
@@ -214,11 +213,16 @@ fn locate_in_deck(text: &str, error: String) -> (usize, String) {
     (index.and_then(|index| deck::line_of_slide(text, index + 1)).unwrap_or(1), error)
 }
 
-/// The line and message of the parser's error, if that is the reported one. Otherwise, as for a
-/// link or a server's configuration file, the reported error is on line 1.
+/// The line and message of the parser's error, if the reported one begins with it. Otherwise, as
+/// for a link, the reported error is on line 1.
 fn locate(cause: Option<impl Into<DeckError>>, reported: String) -> (usize, String) {
-    let cause = cause.map(Into::into).filter(|cause| cause.to_string() == reported);
-    cause.as_ref().and_then(line_and_message).unwrap_or((1, reported))
+    if let Some(cause) = cause.map(Into::into)
+        && let Some(advice) = reported.strip_prefix(&cause.to_string())
+        && let Some((line, message)) = line_and_message(&cause)
+    {
+        return (line, message + advice);
+    }
+    (1, reported)
 }
 
 /// The line of an error, if it has one, and its message without the line.
@@ -241,6 +245,7 @@ mod tests {
         let cause = FileError::Invalid { line: 12, message: "no field `x`".to_owned() };
         let locate = |reported: &str| locate(Some(cause.clone()), reported.to_owned());
         assert_eq!(locate("Line 12: no field `x`"), (12, "no field `x`".to_owned()));
+        assert_eq!(locate("Line 12: no field `x`. Hint"), (12, "no field `x`. Hint".to_owned()));
         assert_eq!(locate("There are 12 servers"), (1, "There are 12 servers".to_owned()));
     }
 }

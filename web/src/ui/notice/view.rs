@@ -7,7 +7,7 @@ use yew::{AttrValue, Callback, Html, Properties, function_component, html, use_s
 
 use super::{LoadError, Notice};
 use crate::base::ByAddress;
-use crate::ui::intent::{Arrows, DialogAction, Intent, RunIntent};
+use crate::ui::intent::{Arrows, DialogAction, Intent};
 use crate::ui::widgets::{Enabled, button_without_id, never_empty, open_link_on_submit};
 
 #[derive(Properties, PartialEq)]
@@ -142,24 +142,9 @@ fn open_error(error: &LoadError, intent: &Callback<Intent>) -> Html {
         Form::Link => "This link could not be opened",
         Form::File => "This file could not be opened",
     };
-    let cause = &error.cause.message;
-    if let Some(scenario) = &error.cause.suggestion {
-        let file = format!("{scenario}\n");
-        let onclick = intent.reform(move |_| Intent::Run(RunIntent::Open(file.clone())));
-        return html! {
-            <div class="notice is-bad bad-link" role="alert">
-                <p>{ cause.clone() }</p>
-                <pre translate="no" class="suggested-scenario">{ scenario.clone() }</pre>
-                <button type="button" class="button small primary" {onclick}>
-                    { "Open this scenario" }
-                </button>
-                { dismiss(intent) }
-            </div>
-        };
-    }
     html! {
         <div class="notice is-bad bad-link" role="alert">
-            <p><b>{ heading }{ ". " }</b>{ cause.clone() }</p>
+            <p><b>{ heading }{ ". " }</b>{ error.cause.clone() }</p>
             <form class="bad-link-form" onsubmit={open_link_on_submit(LINK_FIELD, intent)}>
                 <label for={LINK_FIELD}>{ "Paste the complete link" }</label>
                 <input

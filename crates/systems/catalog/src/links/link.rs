@@ -11,7 +11,6 @@ use run_format::{FileError, SavedRun, has_system_field, is_link, link, normalize
 
 use super::{Changes, LinkOptions};
 use crate::decks::{self, Place, Runs};
-use crate::{ReadError, config_file};
 
 /// The parameter that names an exercise, or one of its steps.
 pub const EXERCISE_PARAMETER: &str = "exercise=";
@@ -20,6 +19,11 @@ pub const DECK_IN_STORAGE: &str = "deck=file";
 
 /// The fragment that opens the editor of the user's own talk.
 const MAKE: &str = "#make";
+
+/// Follows the parser's error for a file that is no scenario at all.
+const NOT_A_SCENARIO: &str = "A scenario has a line such as system = \"raft\". If this file \
+    configures a real server, see the table “Real settings” on its system's page in the manual \
+    (docs/systems)";
 
 /// A parsed link, or the text of a file, which is accepted wherever a link is.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -108,7 +112,7 @@ pub(super) enum DeckSource {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unreadable {
     message: String,
-    /// The text, if it may be the configuration file of a real server.
+    /// The text, if it was read as a scenario file.
     pub(super) file: Option<String>,
 }
 
@@ -265,11 +269,14 @@ impl LinkedDeck {
 }
 
 impl Unreadable {
-    /// What is wrong. For the configuration file of a real server, the error names its format and
-    /// suggests a scenario with the same settings.
-    pub fn error(&self) -> ReadError {
-        let explanation = self.file.as_deref().and_then(|text| config_explainer()?(text));
-        explanation.unwrap_or_else(|| self.message.clone().into())
+    /// What is wrong, as a message for the user.
+    pub fn error(&self) -> String {
+        let message = &self.message;
+        if !self.file.as_deref().is_some_and(is_foreign_file) {
+            return message.clone();
+        }
+        let full_stop = if message.ends_with(['.', '?']) { "" } else { "." };
+        format!("{message}{full_stop} {NOT_A_SCENARIO}")
     }
 
     /// The given state that keeps a scenario file from opening, if that is what is wrong.
@@ -281,14 +288,12 @@ impl Unreadable {
     }
 }
 
-/// Few visitors need its code, so the page fetches it with the tools.
-fn config_explainer() -> Option<fn(&str) -> Option<ReadError>> {
-    system_api::in_part!(
-        tools,
-        fn explain_config_file() -> fn(&str) -> Option<ReadError> {
-            config_file::explain
-        }
-    )
+/// Whether a text has content, but no sign of being meant as a scenario or a link.
+fn is_foreign_file(text: &str) -> bool {
+    if has_system_field(text) || text.contains("[config]") || is_link(text) {
+        return false;
+    }
+    matches!(run_format::file::read(text), Err(FileError::Invalid { .. }))
 }
 
 /// Only a link that holds runs or an exercise is recognised after a line break has been put into it.

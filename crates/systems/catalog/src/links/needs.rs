@@ -35,23 +35,27 @@ impl Link {
             },
             LinkContent::Exercise(key) if lessons::has_exercise(key) => systems_of_lessons(),
             LinkContent::Exercise(_) | LinkContent::ExerciseFile(_) => vec![&user_node::LISTING],
-            // Any system may recognise it as a configuration file.
-            LinkContent::Unreadable(text) if text.file.is_some() => LISTINGS.iter().collect(),
-            LinkContent::Unreadable(_) | LinkContent::StoredDeck(_) | LinkContent::TalkEditor => {
-                Vec::new()
+            // The page asks about a doubtful state in the playground of its system.
+            LinkContent::Unreadable(text) => {
+                let state = text.doubtful_state();
+                state
+                    .and_then(|state| crate::playground::listing(&state.system))
+                    .into_iter()
+                    .collect()
             }
+            LinkContent::StoredDeck(_) | LinkContent::TalkEditor => Vec::new(),
         }
     }
 
-    /// Whether the page needs its part `tools`, which has the retired slides and recognises the
-    /// configuration file of a server.
+    /// Whether the page needs its part `tools`, which has the retired slides and asks about a
+    /// doubtful state.
     pub fn needs_tools(&self) -> bool {
         if let LinkContent::Deck(deck) = &self.content
             && let Ok(DeckSource::BuiltIn(built_in)) = deck.source
         {
             return deck.place.slide_id().is_some_and(|id| built_in.has_retired(id));
         }
-        matches!(&self.content, LinkContent::Unreadable(text) if text.file.is_some())
+        matches!(&self.content, LinkContent::Unreadable(text) if text.doubtful_state().is_some())
     }
 
     /// Whether the page needs its part `controls` to show this. Only a single run that follows its

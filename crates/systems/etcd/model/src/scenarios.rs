@@ -19,7 +19,6 @@ pub const ENTRY: SystemEntry = SystemEntry {
     tracer: Some(system_api::tracer::<InspectorTracer>),
     has_history: true,
     replay: Some(system_api::recording::replay_in_terminal::<crate::replay::Etcdctl>),
-    config_file: Some(crate::config_file::recognise),
     ..SystemEntry::new(&Etcd, &SPEC, default_run)
 };
 

@@ -3,7 +3,6 @@
 
 mod bugs;
 mod commands;
-mod config_file;
 mod console_output;
 mod copies;
 mod counters;

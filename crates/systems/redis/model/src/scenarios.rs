@@ -18,7 +18,6 @@ pub const ENTRY: SystemEntry = SystemEntry {
     model_check: Some(ModelChecker::of::<Redis>()),
     tracer: Some(system_api::tracer::<InspectorTracer>),
     replay: Some(system_api::recording::replay_in_terminal::<RedisCli>),
-    config_file: Some(crate::config_file::recognise),
     ..SystemEntry::new(&Redis, &SPEC, default_run)
 };
 

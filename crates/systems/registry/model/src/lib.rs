@@ -3,7 +3,6 @@
 
 mod bugs;
 mod commands;
-mod config_file;
 mod console;
 mod copies;
 mod etcd_backend;

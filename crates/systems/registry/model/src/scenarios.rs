@@ -16,7 +16,6 @@ pub const ENTRY: SystemEntry = SystemEntry {
     fuzz: Some(Fuzzer::of::<Registry>(FUZZ.coverage_goals, FUZZ.stall_causes)),
     model_check: Some(ModelChecker::of::<Registry>()),
     tracer: Some(system_api::tracer::<InspectorTracer>),
-    config_file: Some(crate::config_file::recognise),
     ..SystemEntry::new(&Registry, &SPEC, default_run)
 };
 

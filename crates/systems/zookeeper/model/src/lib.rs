@@ -8,7 +8,6 @@ mod actions;
 mod bugs;
 mod commands;
 mod conditions;
-mod config_file;
 mod console_output;
 mod copies;
 mod data;

@@ -25,7 +25,6 @@ pub const ENTRY: SystemEntry = SystemEntry {
     model_check: Some(MODEL_CHECKER),
     tracer: Some(system_api::tracer::<crate::trace::StateTracer>),
     replay: Some(REPLAY),
-    config_file: Some(crate::config_file::recognise),
     ..SystemEntry::new(&ZooKeeper, &SPEC, default_run)
 };
 

@@ -169,7 +169,7 @@ impl<S: Store> State<S> {
         workspace: &mut Workspace,
         fx: &mut Effects,
     ) -> Result<(), String> {
-        let saved = run::linked_runs(link).map_err(|error| error.cause.to_string())?.first.clone();
+        let saved = run::linked_runs(link).map_err(|error| error.cause)?.first.clone();
         let program = saved.program.clone().ok_or("This run has no program")?;
         let is_open = workspace.pane().run.program().is_some_and(|it| it.step == program.step);
         let is_first = self.loaded.replace(program.clone()).is_none();
