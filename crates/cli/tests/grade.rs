@@ -379,7 +379,7 @@ fn runs_what_ran_on_students_computer() {
         backslash | 1 | passed | repaired: node.js:1: “.\util” was read as “./util”
         case | 1 | passed | repaired: node.js:1: “./Util” was read as util.js
         forgot | 0 | failed | missing file: forgot.js:1 requires “./util”
-        latin | 1 | passed | repaired: latin.js:2 is not UTF-8, and was read as Latin-1
+        latin | 0 | no verdict
         parent | 1 | passed
     "]]
     .assert_eq(&reviews(&folder, "").replace("a\u{308}", "\u{e4}"));

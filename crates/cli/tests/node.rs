@@ -333,10 +333,9 @@ fn reads_code_as_editors_save_it() {
         assert_eq!(folder.synod(line).stdout, expected);
     }
     folder.write("node.js", format!("\n```js\n{ECHO}```\n"));
-    folder.synod(line).assert_prints(&format!("'''\n\n\n{ECHO}'''"));
+    folder.synod(line).assert_prints("```js");
     folder.write("node.js", b"\n// Pr\xfcfung");
-    let latin = folder.synod(line).assert_status(0);
-    latin.assert_prints("// Prüfung").assert_stderr("warning: node.js:2 is not UTF-8");
+    folder.synod(line).assert_error("node.js: Line 2 is not UTF-8");
 }
 
 #[test]

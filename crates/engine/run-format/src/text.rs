@@ -1,32 +1,48 @@
-//! Decodes a file from UTF-8 or UTF-16, with or without a byte order mark.
+//! Decodes a file from UTF-8, or from UTF-16 with a byte order mark. No encoding is ever guessed.
 
 use std::borrow::Cow;
-use std::fmt;
 
-/// A file that is not valid UTF-8.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct NotUtf8 {
-    /// The first invalid line, starting at 1.
-    pub line: usize,
+/// Why the bytes of a file are not text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum DecodeError {
+    /// It has another encoding, such as Latin-1.
+    #[error("Line {line} is not UTF-8: save the file as UTF-8")]
+    NotUtf8 {
+        /// The first invalid line, starting at 1.
+        line: usize,
+    },
+    /// It has the byte order mark of UTF-16, but not its content.
+    #[error("The file is marked as UTF-16, but is damaged: save it as UTF-8")]
+    InvalidUtf16,
+    /// It begins with zero bytes, as wide encodings and binary files do.
+    #[error(
+        "The file is not UTF-8. It has NUL bytes, as UTF-32 and UTF-16 without a byte order mark \
+         do: save it as UTF-8"
+    )]
+    ZeroBytes,
 }
 
 /// Reads the bytes of a file as text.
-pub fn decode(bytes: Vec<u8>) -> Result<String, NotUtf8> {
-    let units = |to_unit: fn([u8; 2]) -> u16| {
-        let units = bytes[2..].chunks(2).map(|pair| to_unit([pair[0], *pair.get(1).unwrap_or(&0)]));
-        String::from_utf16(&units.collect::<Vec<_>>()).map_err(|_| NotUtf8 { line: 1 })
-    };
+pub fn decode(bytes: Vec<u8>) -> Result<String, DecodeError> {
     match bytes[..] {
-        [0xff, 0xfe, ..] => units(u16::from_le_bytes),
-        [0xfe, 0xff, ..] => units(u16::from_be_bytes),
+        // These may be valid as UTF-8 or UTF-16, but would be read as nonsense.
+        [0, ..] | [_, 0, ..] | [0xff, 0xfe, 0, 0, ..] => Err(DecodeError::ZeroBytes),
+        [0xff, 0xfe, ..] => decode_utf16(&bytes[2..], u16::from_le_bytes),
+        [0xfe, 0xff, ..] => decode_utf16(&bytes[2..], u16::from_be_bytes),
         _ => {
             let text = String::from_utf8(bytes).map_err(|error| {
                 let valid = &error.as_bytes()[..error.utf8_error().valid_up_to()];
-                NotUtf8 { line: valid.split(|byte| *byte == b'\n').count() }
+                DecodeError::NotUtf8 { line: valid.split(|byte| *byte == b'\n').count() }
             })?;
             Ok(text.strip_prefix(BOM).map(str::to_owned).unwrap_or(text))
         }
     }
+}
+
+fn decode_utf16(bytes: &[u8], to_unit: fn([u8; 2]) -> u16) -> Result<String, DecodeError> {
+    let (pairs, []) = bytes.as_chunks() else { return Err(DecodeError::InvalidUtf16) };
+    let units: Vec<u16> = pairs.iter().copied().map(to_unit).collect();
+    String::from_utf16(&units).map_err(|_| DecodeError::InvalidUtf16)
 }
 
 /// Converts `\r\n` and `\r` to `\n`.
@@ -40,12 +56,6 @@ pub fn normalize_newlines(text: &str) -> Cow<'_, str> {
 
 /// The byte order mark, which some programs write before the text.
 pub(super) const BOM: char = '\u{feff}';
-
-impl fmt::Display for NotUtf8 {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Line {} is not UTF-8: save the file as UTF-8", self.line)
-    }
-}
 
 #[cfg(test)]
 mod tests {
@@ -62,6 +72,20 @@ mod tests {
             assert_eq!(decode(bytes).as_deref(), Ok(text));
         }
         assert_eq!(decode(Vec::new()).as_deref(), Ok(""));
+    }
+
+    #[test]
+    fn refuses_other_encodings() {
+        for (bytes, error) in [
+            (&b"a\0b\0"[..], DecodeError::ZeroBytes),
+            (b"\0a\0b", DecodeError::ZeroBytes),
+            (b"\xff\xfe\0\0a\0\0\0", DecodeError::ZeroBytes),
+            (b"\xff\xfea\0b", DecodeError::InvalidUtf16),
+            (b"\xff\xfe\0\xd8", DecodeError::InvalidUtf16),
+            (b"// \xef\xf0\xe8", DecodeError::NotUtf8 { line: 1 }),
+        ] {
+            assert_eq!(decode(bytes.to_vec()), Err(error), "{bytes:?}");
+        }
     }
 
     #[test]

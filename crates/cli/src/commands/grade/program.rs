@@ -117,7 +117,7 @@ impl<'a> Search<'a> {
         let mut other_starters = Vec::new();
         for (_, name) in code {
             // A file that cannot be read may be the answer, and then its error is the reason.
-            let text = folder.read_code(name).map(|(file, _)| file.text).ok();
+            let text = folder.read(name).map(|file| file.text).ok();
             match text.as_deref().and_then(|text| self.assignment.why_no_answer(text)) {
                 // The work may be in a file that the starter requires.
                 Some(NoAnswer::Starter) if !self.required_by(name).is_empty() => {

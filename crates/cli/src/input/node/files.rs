@@ -10,7 +10,6 @@ use icu_normalizer::ComposingNormalizerBorrowed;
 use javascript_engine::Import;
 use javascript_wire::Failure;
 use run_format::check::RunField;
-use run_format::text::NotUtf8;
 use run_format::{Program, SourceFile, ValidationError, text};
 
 use crate::input::reading;
@@ -94,10 +93,8 @@ pub(crate) fn read_in(folder: &Folder, main: &str) -> Result<Loaded, ReadError> 
 
 impl Loaded {
     fn add(&mut self, folder: &Folder, name: &str) -> Result<(), String> {
-        let (file, repair) = folder.read_code(name)?;
-        self.program.files.push(file);
+        self.program.files.push(folder.read(name)?);
         self.paths.push(folder.path(name));
-        self.repairs.extend(repair);
         Ok(())
     }
 
@@ -245,36 +242,11 @@ impl Folder {
         matches.next().is_none().then_some(first)
     }
 
-    /// Reads a file that an exercise or a deck names, however an editor has saved it as Unicode.
+    /// Reads a file of code, however an editor has saved it as Unicode.
     pub(crate) fn read(&self, name: &str) -> Result<SourceFile, String> {
-        let text = text::decode(self.read_bytes(name)?);
-        self.source_file(name, &text.map_err(|it| format!("{}: {it}", self.path(name).display()))?)
-    }
-
-    /// Like [`Self::read`], for a file of a program. It may have a legacy encoding too, which is
-    /// returned as a repair: Node.js runs such a file, and mostly only a comment has an accent.
-    pub(crate) fn read_code(&self, name: &str) -> Result<(SourceFile, Option<String>), String> {
-        let bytes = self.read_bytes(name)?;
-        match text::decode(bytes.clone()) {
-            Ok(text) => Ok((self.source_file(name, &text)?, None)),
-            // No legacy text has this byte, but UTF-16 and the files of word processors do.
-            Err(error) if bytes.contains(&0) => {
-                Err(format!("{}: {error}", self.path(name).display()))
-            }
-            Err(NotUtf8 { line }) => {
-                let repair = format!("{name}:{line} is not UTF-8, and was read as Latin-1");
-                Ok((self.source_file(name, &with_latin_1(&bytes))?, Some(repair)))
-            }
-        }
-    }
-
-    fn source_file(&self, name: &str, text: &str) -> Result<SourceFile, String> {
-        if text.chars().take(2).any(|c| c == '\0') {
-            let path = self.path(name);
-            return Err(format!("{} is not UTF-8: save the file as UTF-8", path.display()));
-        }
-        let text = without_fence(&text::normalize_newlines(text));
-        Ok(SourceFile { name: name.to_owned(), text })
+        let text = text::decode(self.read_bytes(name)?)
+            .map_err(|error| format!("{}: {error}", self.path(name).display()))?;
+        Ok(SourceFile { name: name.to_owned(), text: text::normalize_newlines(&text).into_owned() })
     }
 
     fn read_bytes(&self, name: &str) -> Result<Vec<u8>, String> {
@@ -301,32 +273,5 @@ impl Folder {
             return Err(format!("{shown} has more than {max} KiB of code, which is the maximum"));
         }
         Ok(bytes)
-    }
-}
-
-/// Decodes what is UTF-8 as such, and each other byte as Latin-1.
-fn with_latin_1(bytes: &[u8]) -> String {
-    let mut text = String::new();
-    for chunk in bytes.utf8_chunks() {
-        text.push_str(chunk.valid());
-        // Latin-1 has control characters where Windows has its dashes and quotes.
-        let letter = |byte: &u8| match char::from(*byte) {
-            c if c.is_control() => char::REPLACEMENT_CHARACTER,
-            c => c,
-        };
-        text.extend(chunk.invalid().iter().map(letter));
-    }
-    text.trim_start_matches('\u{feff}').to_owned()
-}
-
-/// Blanks the Markdown fence around code that was copied from a chat, so that lines keep their numbers.
-fn without_fence(text: &str) -> String {
-    let fenced = text.trim().strip_prefix("```").and_then(|rest| rest.strip_suffix("```"));
-    match fenced.and_then(|inner| inner.split_once('\n')) {
-        Some((_language, code)) => {
-            let blank_lines = text[..text.len() - text.trim_start().len()].matches('\n').count();
-            "\n".repeat(blank_lines + 1) + code
-        }
-        None => text.to_owned(),
     }
 }
