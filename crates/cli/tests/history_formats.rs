@@ -41,6 +41,7 @@ fn formats(entries: &[Entry]) -> Vec<String> {
     vec![
         objects.iter().map(Value::to_string).collect::<Vec<_>>().join("\n"),
         json!(objects).to_string(),
+        format!("\u{feff}{:#}\n\n", json!(objects)).replace('\n', "\r\n"),
         format!("{:#}", json!(objects)),
         format!("; a comment\n[{maps}]"),
         format!("#_{{:process 9}} ({maps})").replace('\n', "\r"),
@@ -93,7 +94,7 @@ fn rejects_history_without_operations() {
         r#"{"process":"nemesis","type":"info","f":"start"}"#,
         ":nemesis\t:info\t:start\tnil",
         "INFO  jepsen.core - Everything looks good!",
-        "// nothing\n",
+        "; nothing\n",
     ];
     for text in formats(&[]).iter().map(String::as_str).chain(faults) {
         check(text).assert_error("No client operation was found");
@@ -109,6 +110,8 @@ fn rejects_malformed_histories() {
             &format!("[{invoke},\n{{\"process\":\n0,,}}]"),
             "Line 2: expected a JSON object: key must be a string at line 3, column 3",
         ),
+        (&format!("```json\n{invoke}\n```"), "Line 1: expected a JSON object"),
+        (&format!("// Mine\n{invoke}"), "Line 1: expected a JSON object"),
         ("[{:process 0 :type :invoke :f :read}", "Line 1: the list is not closed"),
         ("{:process 0 :type :invoke :f :txn :value []}", "unknown operation “txn”"),
         ("{:process :a :type :invoke :f :add :value 1}", "unknown operation “add”"),

@@ -41,6 +41,7 @@ fn rejects_invalid_recordings() {
     for (text, message) in [
         (String::new(), "line 1: the file is empty"),
         ("{".to_owned(), "line 1: invalid JSON"),
+        (format!("```json\n{first}```"), "line 1: invalid JSON"),
         ("{}".to_owned(), "line 1: ensemble.servers must be a number from 1 to 9"),
         (step("\"session\": \"a\""), "line 2: command must be a string"),
         (step("\"session\": \"a\", \"command\": \"fly\""), "unknown command fly"),
@@ -58,6 +59,12 @@ fn rejects_invalid_recordings() {
     ] {
         synod(args, "").assert_error(message);
     }
+}
+
+#[test]
+fn reads_recording_as_windows_saves_it() {
+    let windows = format!("\u{feff}{WATCHES}\n").replace('\n', "\r\n");
+    synod(&["replay", "zookeeper", "-"], &windows).assert_status(0);
 }
 
 #[test]

@@ -83,11 +83,11 @@ impl<'a> Parser<'a> {
         Ok(next)
     }
 
-    /// Skips white space, commas, comments and the fences of Markdown.
+    /// Skips white space, commas and comments.
     fn skip_whitespace(&mut self) {
         loop {
             self.rest = self.rest.trim_start_matches(is_whitespace);
-            if !self.eat(";") && !self.eat("```") {
+            if !self.eat(";") {
                 return;
             }
             self.rest = self.rest.split_once('\n').map_or("", |(_, rest)| rest);

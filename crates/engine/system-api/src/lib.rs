@@ -55,7 +55,6 @@ mod experiment;
 mod fuzzing;
 mod given;
 mod invariants;
-pub mod json_lines;
 mod key_notes;
 mod lanes;
 mod model_checking;

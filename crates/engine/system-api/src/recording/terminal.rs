@@ -3,7 +3,6 @@
 use serde_json::Value;
 
 use super::{Mismatch, RecordingError, ReplayReport};
-use crate::json_lines;
 
 /// A recorded command.
 #[derive(Clone, Copy, Debug)]
@@ -47,9 +46,11 @@ pub fn replay_in_terminal<T: Terminal>(text: &str) -> Result<ReplayReport, Recor
     let mut replayed = ReplayReport::default();
     let (mut case, mut current) = (Value::Null, None);
     for (line, text) in (1..).zip(text.lines()) {
-        let Some(object) = json_lines::object(text) else { continue };
+        if text.trim().is_empty() {
+            continue;
+        }
         let error = |reason: &str| RecordingError { line, reason: reason.to_owned() };
-        let step = serde_json::from_str(object).ok().filter(Value::is_object);
+        let step = serde_json::from_str(text).ok().filter(Value::is_object);
         let step = step.ok_or_else(|| error("expected one JSON object on each line"))?;
         if !step["case"].is_null() && step["case"] != case {
             (case, current) = (step["case"].clone(), None);

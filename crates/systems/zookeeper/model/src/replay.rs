@@ -8,7 +8,6 @@ use run_format::Network;
 use serde_json::{Value, json};
 use sim::delay::Delay;
 use sim::{Choice, Event, Setup, Step, World};
-use system_api::json_lines::object;
 use system_api::recording::{Mismatch, RecordingError, ReplayFn, ReplayReport};
 use system_api::{Cluster, Node};
 use zookeeper::{ClientCommand, Config, Outcome, Output, Response, SessionState, command};
@@ -55,8 +54,7 @@ fn error_at(line: u64, message: impl Into<String>) -> RecordingError {
 }
 
 fn replay(text: &str) -> Result<ReplayReport, RecordingError> {
-    let objects =
-        (1..).zip(text.lines()).filter_map(|(number, line)| Some((number, object(line)?)));
+    let objects = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty());
     let lines = objects.map(|(number, line)| {
         let parsed = serde_json::from_str::<Value>(line);
         Ok((number, parsed.map_err(|error| error_at(number, format!("invalid JSON: {error}")))?))

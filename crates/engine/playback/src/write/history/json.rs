@@ -9,12 +9,10 @@ impl Reader {
     pub fn add_json(&mut self, text: &str) -> Result<(), HistoryError> {
         let (mut rest, mut line, mut open_arrays) = (text.trim_end(), 1, 0_usize);
         while let Some(first) = rest.chars().next() {
-            let length = if first.is_whitespace() || ",[]\u{feff}".contains(first) {
+            let length = if first.is_whitespace() || ",[]".contains(first) {
                 open_arrays += usize::from(first == '[');
                 open_arrays = open_arrays.saturating_sub(usize::from(first == ']'));
                 first.len_utf8()
-            } else if rest.starts_with("//") || rest.starts_with("```") {
-                rest.find('\n').unwrap_or(rest.len())
             } else {
                 let before = &text[..text.trim_end().len() - rest.len()];
                 let (fields, length) =
