@@ -27,6 +27,7 @@ mod teaching_fields;
 
 use std::fmt;
 
+use crc::{CRC_32_ISO_HDLC, Crc, NoTable};
 use data_encoding::BASE64URL_NOPAD;
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
@@ -314,18 +315,14 @@ const fn encoded_len(bytes: usize) -> usize {
     (bytes * 4).div_ceil(3)
 }
 
-/// CRC-32 (IEEE 802.3) over flag and body. It goes bit by bit, because a link is short, and the
-/// tables of a fast library would add 16 kB to the page.
+/// CRC-32 (IEEE 802.3) over flag and body.
 fn checksum(flag: u8, body: &[u8]) -> u32 {
-    const REVERSED_POLYNOMIAL: u32 = 0xedb8_8320;
-    let mut sum = u32::MAX;
-    for byte in std::iter::once(&flag).chain(body) {
-        sum ^= u32::from(*byte);
-        for _ in 0..8 {
-            sum = if sum & 1 == 0 { sum >> 1 } else { (sum >> 1) ^ REVERSED_POLYNOMIAL };
-        }
-    }
-    !sum
+    // A link is short, so a table would only add to the page's download.
+    const CRC: Crc<u32, NoTable> = Crc::<u32, NoTable>::new(&CRC_32_ISO_HDLC);
+    let mut digest = CRC.digest();
+    digest.update(&[flag]);
+    digest.update(body);
+    digest.finalize()
 }
 
 fn inflate(body: &[u8]) -> Result<Vec<u8>, LinkError> {
