@@ -4,6 +4,8 @@
 
 use std::fmt::{self, Write};
 
+use toml_writer::{TomlKeyBuilder, TomlStringBuilder, TomlWrite};
+
 use super::multiline::{Multiline, StringTracker};
 use crate::alias::stored_invariant;
 use crate::duration::show_us;
@@ -187,17 +189,7 @@ pub(crate) struct Quoted<'a>(pub(crate) &'a str);
 
 impl fmt::Display for Quoted<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_char('"')?;
-        for c in self.0.chars() {
-            match c {
-                '"' => f.write_str("\\\"")?,
-                '\\' => f.write_str("\\\\")?,
-                '\n' => f.write_str("\\n")?,
-                c if c.is_control() => write!(f, "\\u{:04x}", u32::from(c))?,
-                c => f.write_char(c)?,
-            }
-        }
-        f.write_char('"')
+        f.value(TomlStringBuilder::new(self.0).as_basic())
     }
 }
 
@@ -205,9 +197,8 @@ pub(super) struct Key<'a>(pub(super) &'a str);
 
 impl fmt::Display for Key<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let is_bare_char = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
-        let is_bare = !self.0.is_empty() && self.0.chars().all(is_bare_char);
-        if is_bare { f.write_str(self.0) } else { Quoted(self.0).fmt(f) }
+        let key = TomlKeyBuilder::new(self.0);
+        f.key(key.as_unquoted().unwrap_or_else(|| key.as_basic()))
     }
 }
 
