@@ -86,10 +86,11 @@ fn links_and_permissions_stay() {
     symlink("new", path("dangling")).unwrap();
     fs::hard_link(path("old.svg"), path("hard")).unwrap();
     let trace = folder.synod("run run.toml --trace -").stdout;
-    for (link, target) in [("class/soft", "old.csv"), ("dangling", "new"), ("hard", "old.svg")] {
+    for (link, target) in [("class/soft", "old.csv"), ("dangling", "new"), ("hard", "hard")] {
         folder.synod(&format!("run run.toml --trace {link}")).assert_status(0);
         assert_eq!(read(&folder, target), trace, "{link}");
     }
+    assert_eq!(read(&folder, "old.svg"), OLD, "another name keeps the earlier content");
     assert_eq!(fs::metadata(path("old.csv")).unwrap().permissions().mode() & 0o777, 0o640);
 }
 
