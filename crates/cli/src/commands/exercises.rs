@@ -5,6 +5,7 @@ use std::io::Write;
 
 use catalog::lessons;
 use exercises::{Exercise, Step};
+use textwrap::WordSplitter;
 
 use crate::base::Failure;
 use crate::input::node::exercise;
@@ -54,15 +55,10 @@ fn rows(exercise: &Exercise) -> Vec<Vec<String>> {
 /// Breaks a paragraph into lines that fit a comment.
 fn wrap(paragraph: &str) -> Vec<String> {
     const WIDTH: usize = 96;
-    let mut lines = vec![String::new()];
-    for word in paragraph.split_whitespace() {
-        match lines.last_mut() {
-            Some(line) if line.is_empty() => line.push_str(word),
-            Some(line) if line.chars().count() + word.chars().count() < WIDTH => {
-                line.extend([" ", word]);
-            }
-            Some(_) | None => lines.push(word.to_owned()),
-        }
-    }
-    lines
+    // Some white space, such as U+2028, would end the comment.
+    let words = paragraph.split_whitespace().collect::<Vec<_>>().join(" ");
+    // A name or an address stays in one piece.
+    let options =
+        textwrap::Options::new(WIDTH).break_words(false).word_splitter(WordSplitter::NoHyphenation);
+    textwrap::wrap(&words, options).into_iter().map(String::from).collect()
 }

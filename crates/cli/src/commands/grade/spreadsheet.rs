@@ -1,6 +1,7 @@
 //! CSV whose texts stay text in a spreadsheet, which would otherwise run formulas, and turn names
 //! such as `007` or `3-4` into numbers and dates. An apostrophe before a text prevents both.
 
+use csv::{Terminator, WriterBuilder};
 use run_format::check::clean_text;
 
 /// The characters that begin a formula. Some spreadsheets accept their full-width forms too.
@@ -35,14 +36,17 @@ pub(super) enum Cell {
 pub(super) fn line(cells: impl Iterator<Item = Cell>) -> String {
     let field = |cell: Cell| match cell {
         Cell::Number(number) => number.to_string(),
-        Cell::Text(text) => quoted(&as_text(&clean_text(&text))),
+        Cell::Text(text) => as_text(&clean_text(&text)),
     };
-    cells.map(field).collect::<Vec<_>>().join(",") + "\r\n"
-}
-
-fn quoted(text: &str) -> String {
-    let needs_quotes = text.contains([',', ';', '"']);
-    if needs_quotes { format!("\"{}\"", text.replace('"', "\"\"")) } else { text.to_owned() }
+    // The writer quotes a field that has the character of comments. A semicolon needs quotes,
+    // because some spreadsheets split at both separators.
+    let mut writer = WriterBuilder::new()
+        .terminator(Terminator::CRLF)
+        .comment(Some(b';'))
+        .from_writer(Vec::new());
+    writer.write_record(cells.map(field)).expect("a vector can grow");
+    let bytes = writer.into_inner().expect("a vector can grow");
+    String::from_utf8(bytes).expect("the fields are text")
 }
 
 fn as_text(text: &str) -> String {
@@ -73,7 +77,8 @@ mod tests {
     use super::*;
 
     fn field(text: &str) -> String {
-        line([Cell::Text(text.to_owned())].into_iter()).trim_end().to_owned()
+        let line = line([Cell::Text(text.to_owned()), Cell::Number(1)].into_iter());
+        line.strip_suffix(",1\r\n").unwrap().to_owned()
     }
 
     #[test]
