@@ -205,6 +205,20 @@ fn file_ends_at_the_limit_with_a_warning() {
     assert_eq!(builder.warnings(), ["The file ends after 3 slides. Split the deck."]);
 }
 
+/// The text of all files in an archive.
+fn unzipped(bytes: &[u8]) -> String {
+    let archive = rawzip::ZipArchive::from_slice(bytes).unwrap();
+    let mut entries = archive.entries();
+    let mut text = String::new();
+    while let Some(header) = entries.next_entry().unwrap() {
+        let entry = archive.get_entry(header.wayfinder()).unwrap();
+        let data = miniz_oxide::inflate::decompress_to_vec(entry.data()).unwrap();
+        assert_eq!(header.crc32(), crc32fast::hash(&data));
+        text.push_str(&String::from_utf8_lossy(&data));
+    }
+    text
+}
+
 #[test]
 #[ignore = "slow: lays out whole slide files"]
 fn pptx_keeps_text_as_text() {
@@ -213,7 +227,7 @@ fn pptx_keeps_text_as_text() {
     pages[0].texts[0].paragraphs[0].text = "שלום </a:t>&\u{1}🎉".to_owned();
     pages[0].notes = "<b>\n\u{b}\u{ffff}".to_owned();
     let file = pptx::write("\"&", &pages, &[]);
-    let file = String::from_utf8_lossy(&file);
+    let file = unzipped(&file);
     for expected in [
         "algn=\"r\" rtl=\"1\"",
         "<a:t>שלום &lt;/a:t&gt;&amp; 🎉</a:t>",
@@ -249,7 +263,7 @@ fn largest_table_fits_and_is_a_table_in_pptx() {
         let is_mirrored = table.rows[0][1].area.x < table.rows[0][0].area.x;
         assert_eq!(is_mirrored, word == "مرحبا ");
         let file = pptx::write("", builder.pages(), &[]);
-        let file = String::from_utf8_lossy(&file);
+        let file = unzipped(&file);
         assert_eq!(file.matches("<a:tc>").count(), deck::ROWS_MAX * deck::COLUMNS_MAX);
         assert!(!file.contains("a<b"));
     }
@@ -273,7 +287,7 @@ fn choices_are_lettered_and_larger_than_code() {
 fn caption_that_begins_with_a_name_is_right_to_left() {
     let builder = build("deck = 1\n[[slide]]\ntitle = 's1 أصبح قائدًا'", SITE);
     let file = pptx::write("", builder.pages(), &[]);
-    let file = String::from_utf8_lossy(&file);
+    let file = unzipped(&file);
     assert!(file.contains("algn=\"r\" rtl=\"1\"") && file.contains("lang=\"ar-SA\""));
 }
 

@@ -3,7 +3,7 @@
 
 use render::svg::escape;
 
-use super::zip::Archive;
+use super::zip;
 
 const DECLARATION: &str = "<?xml version=\"1.0\" encoding=\"UTF-8\" standalone=\"yes\"?>\n";
 const PACKAGE: &str = "http://schemas.openxmlformats.org/package/2006";
@@ -77,13 +77,12 @@ impl<'a> Package<'a> {
         );
         // Programs that guess the kind of a file expect the content types first.
         let types = ("[Content_Types].xml".to_owned(), types);
-        let mut archive = Archive::default();
-        for (path, xml) in std::iter::once(types).chain(self.documents) {
-            archive.add(&path, format!("{DECLARATION}{xml}").as_bytes());
-        }
-        for (path, png) in self.pngs {
-            archive.add(&path, png);
-        }
-        archive.finish()
+        let documents: Vec<(String, String)> = std::iter::once(types)
+            .chain(self.documents)
+            .map(|(path, xml)| (path, format!("{DECLARATION}{xml}")))
+            .collect();
+        let documents = documents.iter().map(|(path, xml)| (path.as_str(), xml.as_bytes()));
+        let pngs = self.pngs.iter().map(|(path, png)| (path.as_str(), *png));
+        zip::archive(documents.chain(pngs)).expect("paths are short, and a vector can grow")
     }
 }

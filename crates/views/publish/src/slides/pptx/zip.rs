@@ -1,54 +1,31 @@
-//! A ZIP archive whose files are stored as they are (APPNOTE 6.3.10 §4.3). Nearly all of a slide
-//! file is PNG, which is compressed already.
+//! Packs files into a ZIP archive.
 
-/// The version of the format that a reader needs, no flags, no compression, and the time 00:00 on
-/// 1980-01-01, so that the same deck gives the same bytes.
-const FORMAT: [u16; 5] = [20, 0, 0, 0, 0x21];
+use std::io::Write;
 
-/// An archive that is being written.
-#[derive(Default)]
-pub(super) struct Archive {
-    bytes: Vec<u8>,
-    directory: Vec<u8>,
-    count: usize,
-}
+use miniz_oxide::deflate::compress_to_vec;
+use rawzip::time::UtcDateTime;
+use rawzip::{CompressionMethod, DataDescriptorOutput, ZipArchiveWriter};
 
-impl Archive {
-    /// Adds a file with a name in ASCII.
-    pub(super) fn add(&mut self, name: &str, data: &[u8]) {
-        // The fields that the header of a file shares with its entry in the directory.
-        let fields = [
-            FORMAT.map(u16::to_le_bytes).as_flattened(),
-            &crc32fast::hash(data).to_le_bytes(),
-            &four_bytes(data.len()),
-            &four_bytes(data.len()),
-            &two_bytes(name.len()),
-            &two_bytes(0),
-        ]
-        .concat();
-        let (name, offset) = (name.as_bytes(), four_bytes(self.bytes.len()));
-        // An entry has no comment, disk number or attributes, which take ten bytes.
-        let entry = [b"PK\x01\x02", &FORMAT[0].to_le_bytes()[..], &fields, &[0; 10], &offset, name];
-        self.directory.extend(entry.concat());
-        self.bytes.extend([b"PK\x03\x04", &fields[..], name, data].concat());
-        self.count += 1;
+/// The time of every file, so that the same deck gives the same bytes: 1980-01-02, which ZIP can
+/// express in every time zone.
+const MODIFIED_S: i64 = 315_619_200;
+/// The fastest level of deflate. Nearly all of a slide file is PNG, which is compressed already.
+const LEVEL: u8 = 1;
+
+/// The archive of these files, each with its path.
+pub(super) fn archive<'a>(
+    files: impl Iterator<Item = (&'a str, &'a [u8])>,
+) -> Result<Vec<u8>, rawzip::Error> {
+    let mut archive = ZipArchiveWriter::new(Vec::new());
+    for (path, data) in files {
+        // The size of a file follows its data, which some readers accept only with deflate.
+        let (mut entry, _) = archive
+            .new_file(path)
+            .compression_method(CompressionMethod::DEFLATE)
+            .last_modified(UtcDateTime::from_unix(MODIFIED_S))
+            .start()?;
+        entry.write_all(&compress_to_vec(data, LEVEL))?;
+        entry.finish(DataDescriptorOutput::new(rawzip::crc32(data), data.len() as u64))?;
     }
-
-    pub(super) fn finish(mut self) -> Vec<u8> {
-        let count = two_bytes(self.count);
-        let (size, offset) = (four_bytes(self.directory.len()), four_bytes(self.bytes.len()));
-        self.bytes.extend(self.directory);
-        // The archive is on one disk, and has no comment.
-        self.bytes
-            .extend([b"PK\x05\x06", &[0; 4][..], &count, &count, &size, &offset, &[0; 2]].concat());
-        self.bytes
-    }
-}
-
-fn two_bytes(number: usize) -> [u8; 2] {
-    u16::try_from(number).expect("names are short, and pages are limited").to_le_bytes()
-}
-
-fn four_bytes(number: usize) -> [u8; 4] {
-    u32::try_from(number).expect("the limit on pages keeps a file below 4 GB").to_le_bytes()
+    archive.finish()
 }
