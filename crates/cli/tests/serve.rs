@@ -30,7 +30,11 @@ fn response(name: &str, path: &str) -> String {
     let (host, link) = address.split_once('/').unwrap();
     assert!(link.starts_with("#s=1."), "{line}");
     let mut stream = TcpStream::connect(host).unwrap();
-    stream.write_all(format!("GET {path} HTTP/1.1\r\n\r\n").as_bytes()).unwrap();
+    stream
+        .write_all(
+            format!("GET {path} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n").as_bytes(),
+        )
+        .unwrap();
     let mut reply = String::new();
     stream.read_to_string(&mut reply).unwrap();
     server.kill().unwrap();

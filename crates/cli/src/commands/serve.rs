@@ -71,7 +71,7 @@ pub(crate) fn serve(options: &Options, out: &mut dyn Write) -> Result<(), Failur
         None => in_checkout(Path::new(env!("SYNOD_CHECKOUT")))?,
     };
     let server = PageServer::listen(options.port).map_err(Failure::Input)?;
-    writeln!(out, "Synod is at http://{}/{link} (Ctrl+C stops it).", server.address()?)?;
+    writeln!(out, "Synod is at http://{}/{link} (Ctrl+C stops it).", server.address())?;
     out.flush()?;
     server.serve_with(&site, feed.as_ref());
     Ok(())

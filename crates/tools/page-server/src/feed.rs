@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::request::Request;
+use tiny_http::Request;
 
 /// The address of the script.
 pub(crate) const SCRIPT_PATH: &str = "feed.js";
@@ -36,21 +36,23 @@ pub(crate) fn with_script(page: &[u8]) -> Vec<u8> {
 /// Whether a request comes from the served page, or from no page at all. The data is private, and
 /// any site can make a browser send requests here, even under a name of its own.
 pub(crate) fn is_same_origin(request: &Request) -> bool {
-    let host = request.header("host").unwrap_or_default();
+    let header = |name| {
+        let found = request.headers().iter().find(|header| header.field.equiv(name));
+        found.map(|header| header.value.as_str())
+    };
+    let host = header("host").unwrap_or_default();
     // The port may be a forwarded one.
     let name =
         host.trim_end_matches(|c: char| c.is_ascii_digit()).strip_suffix(':').unwrap_or(host);
     ["127.0.0.1", "localhost", "[::1]"].iter().any(|local| local.eq_ignore_ascii_case(name))
-        && request
-            .header("origin")
-            .is_none_or(|origin| origin.strip_prefix("http://") == Some(host))
-        && request
-            .header("sec-fetch-site")
-            .is_none_or(|site| matches!(site, "same-origin" | "none"))
+        && header("origin").is_none_or(|origin| origin.strip_prefix("http://") == Some(host))
+        && header("sec-fetch-site").is_none_or(|site| matches!(site, "same-origin" | "none"))
 }
 
 #[cfg(test)]
 mod tests {
+    use tiny_http::TestRequest;
+
     use super::*;
 
     #[test]
@@ -68,8 +70,8 @@ mod tests {
             ("Host: localhost:8080\nOrigin: http://localhost:8081", false),
             ("Host: localhost:8080\nSec-Fetch-Site: same-site", false),
         ] {
-            let text = format!("GET /feed.json HTTP/1.1\n{headers}\n\n");
-            let request = Request::read(text.as_bytes()).unwrap();
+            let parsed = headers.lines().map(|line| line.parse().unwrap());
+            let request = parsed.fold(TestRequest::new(), TestRequest::with_header).into();
             assert_eq!(is_same_origin(&request), is_accepted, "{headers}");
         }
     }

@@ -33,7 +33,7 @@ const PLACEHOLDER: &str = r#"<!DOCTYPE html>
 /// Starts the server, builds the page, and rebuilds it on changes.
 pub(crate) fn serve(port: Option<u16>) -> TaskResult {
     let server = PageServer::listen(port).map_err(Failure)?;
-    let address = server.address().map_err(|error| Failure(error.to_string()))?;
+    let address = server.address();
     let folder = target_folder().join("site");
     if !folder.join("index.html").is_file() {
         std::fs::create_dir_all(&folder).map_err(|error| file_error(&folder, &error))?;
