@@ -5,14 +5,15 @@
 
 mod backlog;
 
-use std::path::PathBuf;
+use std::sync::mpsc::{self, Receiver};
 use std::thread;
-use std::time::{Duration, Instant, SystemTime};
+use std::time::{Duration, Instant};
 
+use notify::{Config, Event, EventKindMask, RecommendedWatcher, RecursiveMode, Watcher};
 use page_server::{PageServer, Site};
 
 use self::backlog::{Backlog, Job};
-use crate::shell::{Failure, TaskResult, file_error, files_below, root, target_folder, write};
+use crate::shell::{Failure, TaskResult, file_error, root, target_folder, write};
 use crate::site::{Profile, ServedSite, module_path};
 use crate::tools;
 
@@ -46,7 +47,8 @@ pub(crate) fn serve(port: Option<u16>) -> TaskResult {
     );
     tools::wasm_target()?;
 
-    let mut last_change = newest_source();
+    let (_watcher, changes) =
+        watch_sources().map_err(|error| Failure(format!("Cannot watch the sources: {error}")))?;
     let start = Instant::now();
     // After an earlier start, the optimised page is quick to build.
     let (profile, jobs) = match module_path(Profile::Serve).exists() {
@@ -59,11 +61,10 @@ pub(crate) fn serve(port: Option<u16>) -> TaskResult {
 
     let mut backlog = Backlog::new(jobs);
     loop {
-        let newest = newest_source();
-        if newest == last_change {
+        // One build covers all changes so far.
+        if changes.try_iter().count() == 0 {
             backlog.advance(&mut site);
         } else {
-            last_change = newest;
             rebuild(&mut site, &mut backlog);
         }
         thread::sleep(POLL_INTERVAL);
@@ -82,12 +83,25 @@ fn rebuild(site: &mut ServedSite, backlog: &mut Backlog) {
     }
 }
 
-/// The latest modification time of any source file.
-fn newest_source() -> Option<SystemTime> {
-    let mut files: Vec<PathBuf> =
-        ["index.html", "Cargo.toml", "Cargo.lock"].iter().map(|name| root().join(name)).collect();
-    for folder in ["crates", "web"] {
-        files.extend(files_below(&root().join(folder)).unwrap_or_default());
+/// Reports each change of a source file, until the watcher is dropped.
+fn watch_sources() -> notify::Result<(RecommendedWatcher, Receiver<()>)> {
+    let folders = ["crates", "web"].map(|name| root().join(name));
+    let files = ["index.html", "Cargo.toml", "Cargo.lock"].map(|name| root().join(name));
+    let sources = [&folders[..], &files].concat();
+    let (sender, changes) = mpsc::channel();
+    let on_event = move |event: notify::Result<Event>| {
+        let Ok(event) = event else { return };
+        if event.paths.iter().any(|path| sources.iter().any(|source| path.starts_with(source))) {
+            _ = sender.send(());
+        }
+    };
+    // A build reads the sources, which must not count as a change.
+    let config = Config::default().with_event_kinds(EventKindMask::CORE);
+    let mut watcher = RecommendedWatcher::new(on_event, config)?;
+    // An editor may replace a file, which would end a watch on the file itself.
+    watcher.watch(&root(), RecursiveMode::NonRecursive)?;
+    for folder in &folders {
+        watcher.watch(folder, RecursiveMode::Recursive)?;
     }
-    files.iter().filter_map(|file| file.metadata().ok()?.modified().ok()).max()
+    Ok((watcher, changes))
 }
