@@ -5,6 +5,7 @@
 
 mod backlog;
 
+use std::path::Path;
 use std::sync::mpsc::{self, Receiver};
 use std::thread;
 use std::time::{Duration, Instant};
@@ -17,7 +18,7 @@ use crate::shell::{Failure, TaskResult, file_error, root, target_folder, write};
 use crate::site::{Profile, ServedSite, module_path};
 use crate::tools;
 
-/// How often the source files are checked for changes.
+/// How often the loop looks for reported changes and finished jobs.
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// The page that is served during the first build.
@@ -47,8 +48,8 @@ pub(crate) fn serve(port: Option<u16>) -> TaskResult {
     );
     tools::wasm_target()?;
 
-    let (_watcher, changes) =
-        watch_sources().map_err(|error| Failure(format!("Cannot watch the sources: {error}")))?;
+    let (_watcher, changes) = watch_sources(root())
+        .map_err(|error| Failure(format!("Cannot watch the sources: {error}")))?;
     let start = Instant::now();
     // After an earlier start, the optimised page is quick to build.
     let (profile, jobs) = match module_path(Profile::Serve).exists() {
@@ -84,9 +85,9 @@ fn rebuild(site: &mut ServedSite, backlog: &mut Backlog) {
 }
 
 /// Reports each change of a source file, until the watcher is dropped.
-fn watch_sources() -> notify::Result<(RecommendedWatcher, Receiver<()>)> {
-    let folders = ["crates", "web"].map(|name| root().join(name));
-    let files = ["index.html", "Cargo.toml", "Cargo.lock"].map(|name| root().join(name));
+fn watch_sources(root: &Path) -> notify::Result<(RecommendedWatcher, Receiver<()>)> {
+    let folders = ["crates", "web"].map(|name| root.join(name));
+    let files = ["index.html", "Cargo.toml", "Cargo.lock"].map(|name| root.join(name));
     let sources = [&folders[..], &files].concat();
     let (sender, changes) = mpsc::channel();
     let on_event = move |event: notify::Result<Event>| {
@@ -99,9 +100,29 @@ fn watch_sources() -> notify::Result<(RecommendedWatcher, Receiver<()>)> {
     let config = Config::default().with_event_kinds(EventKindMask::CORE);
     let mut watcher = RecommendedWatcher::new(on_event, config)?;
     // An editor may replace a file, which would end a watch on the file itself.
-    watcher.watch(&root(), RecursiveMode::NonRecursive)?;
+    watcher.watch(root, RecursiveMode::NonRecursive)?;
     for folder in &folders {
         watcher.watch(folder, RecursiveMode::Recursive)?;
     }
     Ok((watcher, changes))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::fs;
+
+    use super::*;
+
+    #[test]
+    fn deleted_source_is_a_change() {
+        let root = std::env::temp_dir().join(format!("synod-watch-{}", std::process::id()));
+        for folder in ["crates", "web/src"] {
+            fs::create_dir_all(root.join(folder)).unwrap();
+        }
+        fs::write(root.join("web/src/main.rs"), "").unwrap();
+        let (_watcher, changes) = watch_sources(&root.canonicalize().unwrap()).unwrap();
+        fs::remove_file(root.join("web/src/main.rs")).unwrap();
+        assert_eq!(changes.recv_timeout(Duration::from_mins(1)), Ok(()));
+        drop(fs::remove_dir_all(&root));
+    }
 }
