@@ -373,16 +373,24 @@ fn runs_what_ran_on_students_computer() {
             ("parent/src/node.js", &requires("../lib/util")),
         ],
     );
-    folder.write("class/latin.js", [b"\n// L\xf6sung \x96\n", ECHO.as_bytes()].concat());
     expect![[r"
         accent | 1 | passed | repaired: node.js:1: “./zähler” was read as zähler.js
         backslash | 1 | passed | repaired: node.js:1: “.\util” was read as “./util”
         case | 1 | passed | repaired: node.js:1: “./Util” was read as util.js
         forgot | 0 | failed | missing file: forgot.js:1 requires “./util”
-        latin | 0 | no verdict
         parent | 1 | passed
     "]]
     .assert_eq(&reviews(&folder, "").replace("a\u{308}", "\u{e4}"));
+}
+
+#[test]
+#[ignore = "slow: starts the command, which runs JavaScript"]
+fn latin_1_gets_no_verdict() {
+    let folder = echo_class("latin", &[("ada.js", ECHO)]);
+    folder.write("class/latin.js", [b"\n// L\xf6sung \x96\n", ECHO.as_bytes()].concat());
+    let rows = reviews(&folder, "");
+    assert!(rows.contains("latin | 0 | no verdict"), "{rows}");
+    assert!(rows.contains("latin.js: Line 2 is not UTF-8"), "{rows}");
 }
 
 #[test]
