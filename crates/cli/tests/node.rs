@@ -333,10 +333,9 @@ fn reads_code_as_editors_save_it() {
         assert_eq!(folder.synod(line).stdout, expected);
     }
     folder.write("node.js", format!("\n```js\n{ECHO}```\n"));
-    folder.synod(line).assert_prints(&format!("'''\n\n\n{ECHO}'''"));
+    folder.synod(line).assert_prints("```js");
     folder.write("node.js", b"\n// Pr\xfcfung");
-    let latin = folder.synod(line).assert_status(0);
-    latin.assert_prints("// Prüfung").assert_stderr("warning: node.js:2 is not UTF-8");
+    folder.synod(line).assert_error("node.js: Line 2 is not UTF-8");
 }
 
 #[test]
@@ -501,7 +500,8 @@ fn serves_current_code() {
     let host = line.split('/').nth(2).unwrap();
     let get = |path: &str, header: &str| {
         let mut stream = TcpStream::connect(host).unwrap();
-        write!(stream, "GET {path} HTTP/1.1\r\nHost: {host}\r\n{header}\r\n").unwrap();
+        write!(stream, "GET {path} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n{header}\r\n")
+            .unwrap();
         let mut reply = String::new();
         stream.read_to_string(&mut reply).unwrap();
         reply
