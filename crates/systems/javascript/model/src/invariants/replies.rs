@@ -33,7 +33,7 @@ pub(super) fn unique_ids() -> Invariant {
 fn check_shape((): &mut (), world: &World<Cluster>, events: &Events) -> Option<Sentence> {
     for (client, note) in notes::<Note>(events) {
         if let Note::Client(ClientNote::NotAReply(server)) = note {
-            let bug = "a message whose in_reply_to is not the msg_id of a request";
+            let flaw = "a message whose in_reply_to is not the msg_id of a request";
             return Some(sentence!(world, "{} sent {} {flaw}", server, client));
         }
     }
