@@ -15,11 +15,25 @@ const RUN_KEY: &str = "synod.run";
 /// The file of the tab's deck, if it was too long for a link.
 const DECK_KEY: &str = "synod.open-deck";
 
+/// What the address of the page has.
+#[derive(Clone, Copy)]
+enum Address<'a> {
+    Link(&'a str),
+    NoLink,
+    /// It can hold no link, as in a frame that has no URL.
+    Unusable,
+}
+
 /// Converts the storage. This must happen before anything else reads it.
 pub(crate) fn convert() {
     convert_preferences(&StorageArea::Local);
-    let address = address::shared_run();
-    convert_tab(&StorageArea::Session, address, address::can_hold_run(), history::adopt);
+    let link = address::shared_run();
+    let address = match &link {
+        Some(link) => Address::Link(link),
+        None if address::can_hold_run() => Address::NoLink,
+        None => Address::Unusable,
+    };
+    convert_tab(&StorageArea::Session, address, history::adopt);
 }
 
 fn convert_preferences(store: &impl Store) {
@@ -33,13 +47,16 @@ fn convert_preferences(store: &impl Store) {
 /// Passes what the tab showed to `adopt`, which returns whether it has stored that.
 fn convert_tab(
     store: &impl Store,
-    address: Option<String>,
-    can_hold_run: bool,
+    address: Address<'_>,
     adopt: impl FnOnce(&HistoryEntry) -> bool,
 ) {
-    let run = store.read(RUN_KEY).filter(|run| is_newer(run, address.as_deref(), can_hold_run));
+    let run = store.read(RUN_KEY).filter(|run| is_newer(run, address));
     let has_run = run.is_some();
-    let Some(fragment) = run.or(address) else { return store.remove(RUN_KEY) };
+    let fragment = match (run, address) {
+        (Some(run), _) => run,
+        (None, Address::Link(link)) => link.to_owned(),
+        (None, Address::NoLink | Address::Unusable) => String::new(),
+    };
     let deck = store.read(DECK_KEY).filter(|_| fragment.contains(DECK_IN_STORAGE));
     let has_deck = deck.is_some();
     if (has_run || has_deck) && !adopt(&HistoryEntry::of_link(fragment, deck)) {
@@ -52,12 +69,16 @@ fn convert_tab(
 }
 
 /// Whether the stored run is a later state of what the address has, or the address can have none.
-fn is_newer(run: &str, address: Option<&str>, can_hold_run: bool) -> bool {
-    let Some(address) = address else { return !can_hold_run };
-    match (run.split_once("&slide="), address.split_once("&slide=")) {
-        (Some((deck, _)), Some((linked, _))) => deck == linked,
-        _ => false,
+fn is_newer(run: &str, address: Address<'_>) -> bool {
+    match address {
+        Address::Link(link) => deck_of(run).is_some_and(|deck| deck_of(link) == Some(deck)),
+        Address::NoLink => false,
+        Address::Unusable => true,
     }
+}
+
+fn deck_of(link: &str) -> Option<&str> {
+    link.split_once("&slide=").map(|(deck, _)| deck)
 }
 
 #[cfg(test)]
@@ -75,9 +96,9 @@ mod tests {
         store
     }
 
-    fn adopted(store: &MemoryStore, address: Option<&str>, can_hold: bool) -> Option<HistoryEntry> {
+    fn adopted(store: &MemoryStore, address: Address<'_>) -> Option<HistoryEntry> {
         let mut adopted = None;
-        convert_tab(store, address.map(str::to_owned), can_hold, |entry| {
+        convert_tab(store, address, |entry| {
             adopted = Some(entry.clone());
             true
         });
@@ -97,23 +118,23 @@ mod tests {
     fn deck_becomes_an_entry_once() {
         let store = tab(SLIDE_2);
         let entry = HistoryEntry::of_link(SLIDE_2.to_owned(), Some("deck = 1".to_owned()));
-        assert!(adopted(&store, Some(SLIDE_1), true) == Some(entry));
+        assert!(adopted(&store, Address::Link(SLIDE_1)) == Some(entry));
         assert!(store.keys("").is_empty());
-        assert!(adopted(&store, Some(SLIDE_1), true).is_none());
+        assert!(adopted(&store, Address::Link(SLIDE_1)).is_none());
     }
 
     #[test]
     fn run_counts_only_without_an_address() {
         let entry = HistoryEntry::of_link("#s=1.old".to_owned(), None);
-        assert!(adopted(&tab("#s=1.old"), None, false) == Some(entry));
-        assert!(adopted(&tab("#s=1.old"), Some("#s=1.new"), true).is_none());
-        assert!(adopted(&tab("#s=1.old"), None, true).is_none());
+        assert!(adopted(&tab("#s=1.old"), Address::Unusable) == Some(entry));
+        assert!(adopted(&tab("#s=1.old"), Address::Link("#s=1.new")).is_none());
+        assert!(adopted(&tab("#s=1.old"), Address::NoLink).is_none());
     }
 
     #[test]
     fn keys_stay_if_the_entry_is_not_stored() {
         let store = tab(SLIDE_2);
-        convert_tab(&store, Some(SLIDE_2.to_owned()), true, |_| false);
+        convert_tab(&store, Address::Link(SLIDE_2), |_| false);
         assert_eq!(store.keys("").len(), 2);
     }
 }
