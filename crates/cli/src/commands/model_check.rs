@@ -364,8 +364,7 @@ fn count(number: u8, noun: &str, plural_suffix: &str) -> String {
 }
 
 fn describe_bounds(run: &SavedRun, bounds: &Bounds) -> String {
-    let settings =
-        run.config.iter().map(|Setting { key, value }| format!("{key} {value}"));
+    let settings = run.config.iter().map(|Setting { key, value }| format!("{key} {value}"));
     let mut parts: Vec<String> = settings.collect();
     let before = run.interventions.len();
     parts.extend((0 < before).then(|| format!("a prefix of {before} steps")));

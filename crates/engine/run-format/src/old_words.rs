@@ -147,7 +147,10 @@ mod tests {
         for (old, new) in [
             ("s1 lie two-stories with s2", "s1 byzantine equivocate with s2"),
             ("s1 byzantine slow", "s1 byzantine delay"),
-            ("s1 Lie silent; s2 lie slow⏎slow s3", "s1 byzantine silent; s2 byzantine delay⏎slow s3"),
+            (
+                "s1 Lie silent; s2 lie slow⏎slow s3",
+                "s1 byzantine silent; s2 byzantine delay⏎slow s3",
+            ),
             ("c1 put lie slow", "c1 put lie slow"),
         ] {
             assert_eq!(translated("pbft", old), new);

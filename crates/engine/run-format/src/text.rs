@@ -90,7 +90,8 @@ mod tests {
 
     #[test]
     fn encoding_error_has_line_number() {
-        let error = decode(b"system = \"raft\"\r\n\r\ntitle = \"Pr\xfcfung\"".to_vec()).unwrap_err();
+        let error =
+            decode(b"system = \"raft\"\r\n\r\ntitle = \"Pr\xfcfung\"".to_vec()).unwrap_err();
         assert_eq!(error.to_string(), "Line 3 is not UTF-8: save the file as UTF-8");
     }
 }

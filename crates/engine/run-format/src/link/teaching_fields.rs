@@ -43,9 +43,7 @@ impl<'a> TeachingFields<'a> {
             expect: match &run.expect {
                 None => Expected::Unspecified,
                 Some(Expect::Holds) => Expected::Holds,
-                Some(Expect::Violates(invariant)) => {
-                    Expected::Violates(invariant)
-                }
+                Some(Expect::Violates(invariant)) => Expected::Violates(invariant),
             },
             scripted_stops: BoundedVec(scripted_stops.collect()),
             action_questions: BoundedVec(
@@ -70,9 +68,7 @@ impl<'a> TeachingFields<'a> {
         run.expect = match self.expect {
             Expected::Unspecified => None,
             Expected::Holds => Some(Expect::Holds),
-            Expected::Violates(invariant) => {
-                Some(Expect::Violates(collapse_spaces(invariant)))
-            }
+            Expected::Violates(invariant) => Some(Expect::Violates(collapse_spaces(invariant))),
         };
         for index in self.scripted_stops.0 {
             let action = action(run, index)?;

@@ -53,7 +53,9 @@ impl<'t> Fields<'t> {
             // Format 1 allows the system under both of its names, if they agree.
             let value = |key: &str| self.table.get(key).and_then(|it| it.get_ref().as_str());
             let is_repeated_system = *name == "system"
-                && value("system").zip(value("lab")).is_some_and(|(a, b)| a.eq_ignore_ascii_case(b));
+                && value("system")
+                    .zip(value("lab"))
+                    .is_some_and(|(a, b)| a.eq_ignore_ascii_case(b));
             if seen.contains(name) && !is_repeated_system {
                 return Err(invalid(line(), format!("duplicate field `{input}`; remove one")));
             }
@@ -69,7 +71,9 @@ impl<'t> Fields<'t> {
 
     /// Whether the table has this field under the name that earlier releases wrote.
     pub(super) fn has_old_name(&self, name: &str) -> bool {
-        self.in_order().iter().any(|(key, _)| is_named(key, name) && !key.eq_ignore_ascii_case(name))
+        self.in_order()
+            .iter()
+            .any(|(key, _)| is_named(key, name) && !key.eq_ignore_ascii_case(name))
     }
 
     pub(crate) fn in_order(&self) -> Vec<(&'t str, &'t DeValue<'t>)> {
@@ -244,8 +248,7 @@ impl<'t> Fields<'t> {
         name: &str,
     ) -> Option<(&'t toml::Spanned<DeString<'t>>, &'t toml::Spanned<DeValue<'t>>)> {
         let exact = self.table.get_key_value(name);
-        exact
-            .or_else(|| self.table.iter().find(|(key, _)| is_named(key.get_ref(), name)))
+        exact.or_else(|| self.table.iter().find(|(key, _)| is_named(key.get_ref(), name)))
     }
 }
 

@@ -189,10 +189,7 @@ fn field_errors_have_line_numbers() {
             "[[action]]\nat = \"1s\"\ndo = \"x\"\n[[action]]\npaused = 1",
             "Line 6: unknown field `paused`; did you mean `pause`?",
         ),
-        (
-            "lab = 'pbft'",
-            "Line 2: duplicate field `lab`; remove one",
-        ),
+        ("lab = 'pbft'", "Line 2: duplicate field `lab`; remove one"),
         ("title = 1", "Line 2: `title` must be a quoted string"),
         ("seed = -1", "Line 2: `seed` must be a non-negative whole number"),
         ("seed = 1.5", "Line 2: `seed` must be a non-negative whole number"),
@@ -231,10 +228,7 @@ fn field_errors_have_line_numbers() {
             "[moment]\nat = \"1s\"\ndigest = \"+fff\"",
             "Line 4: `digest` must be four hexadecimal digits in quotes",
         ),
-        (
-            "format = 3\nwhat = 1",
-            "Line 2: unsupported format 3; it needs a newer version of Synod",
-        ),
+        ("format = 3\nwhat = 1", "Line 2: unsupported format 3; it needs a newer version of Synod"),
     ] {
         assert_eq!(error_message(rest), expected, "{rest}");
     }
