@@ -39,7 +39,7 @@ impl Link {
             LinkContent::Unreadable(text) => {
                 let state = text.doubtful_state();
                 state
-                    .and_then(|state| crate::playground::listing(&state.system))
+                    .and_then(|state| crate::playground::listing(&state.system).ok())
                     .into_iter()
                     .collect()
             }
