@@ -108,9 +108,9 @@ fn documented_files_run() {
 }
 
 /// Keywords that are documented only as part of a phrase.
-const FRAGMENTS: [&str; 15] = [
+const FRAGMENTS: [&str; 16] = [
     "add", "learn", "promote", "remove", "joint", "leader", "elected", "no", "logs", "agree", "in",
-    "doubt", "true", "false", "network",
+    "doubt", "true", "false", "network", "up",
 ];
 
 #[test]

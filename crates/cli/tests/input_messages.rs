@@ -108,12 +108,7 @@ fn errors_name_the_cause() {
         (config("registry", "backend = 'consul'"), "The closest to “consul” is “single”"),
         (config("registry", "backend = 'etcd'"), "The closest to “etcd” is “consistent”"),
         ("#".repeat(2 << 20), "The file has more than 1 MiB"),
-        (
-            "tickTime=2000".to_owned(),
-            "settings:\n\nsystem = \"zookeeper\"\n\n# Settings that are not listed have Synod's \
-             defaults.\n[config]\nservers = 1 # not found, so the real default\n\
-             tick = \"2000ms\" # line 1\n",
-        ),
+        ("tickTime=2000".to_owned(), "see the table “Real settings”"),
     ] {
         synod(&["run", "-"], &input).assert_error(message);
     }

@@ -38,7 +38,7 @@ fn counterexample_link_replays() {
     let output = check(&[]).assert_status(1);
     let first =
         "One vote per term is violated after 5 steps: s2 voted for both s1 and s2 in term 1.\n";
-    output.assert_starts_with(first).assert_prints("\n   3  power s2\n");
+    output.assert_starts_with(first).assert_prints("\n   3  power off s2\n");
     let replay = synod(&["run", link_in(&output.stdout)], "").assert_status(1);
     replay.assert_prints("\nOne vote per term at 0s, step 9: s2 voted for both");
     assert!(!replay.stdout.contains("Skipped"), "{}", replay.stdout);
@@ -194,7 +194,7 @@ fn starts_from_end_of_run() {
     let from = ["model-check", "raft", "--from", "-", "--timeouts", "1", "--crashes", "0"];
     let found = synod(&from, &prefix_run(&buggy, &steps)).assert_status(1);
     found.assert_starts_with("One vote per term is violated after 5 steps: ");
-    found.assert_prints("\n   3  power s2\n   4  restart s2\n");
+    found.assert_prints("\n   3  power off s2\n   4  restart s2\n");
     found.assert_prints(", a prefix of 3 steps, ");
     let replay = synod(&["run", link_in(&found.stdout)], "");
     assert!(replay.status == 1 && !replay.stdout.contains("Skipped"), "{}", replay.stdout);

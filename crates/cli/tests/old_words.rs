@@ -82,7 +82,8 @@ fn old_file_has_the_same_digest_and_link() {
 fn written_files_have_only_the_words_of_today() {
     let file = stdout_of(&["show", "-"], &old_file());
     for (today, old) in WORDS {
-        assert!(file.contains(today) && !file.contains(old), "{old}: {file}");
+        assert!(file.contains(today), "{today}: {file}");
+        assert!(!file.replace(today, "").contains(old), "{old}: {file}");
     }
 }
 

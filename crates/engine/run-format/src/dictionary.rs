@@ -77,7 +77,6 @@ const KEYWORDS: &[&str] = &[
     "start", "stop", "sync", "new", "old", "up", "down", "retry", "crashed", "replicated",
     "wipe", "bridge", "over", "ring", "flap", "clog", "unclog", "lose", "replay", "cpu", "drift",
     "member", "add", "learn", "promote", "remove", "joint", "transfer",
-    "reconnect", "speed", "bug", "immediately", "invariant", "violated", "byzantine",
 ];
 
 fn pack_token(token: &str, bytes: &mut Vec<u8>) {

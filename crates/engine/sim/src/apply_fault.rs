@@ -249,7 +249,18 @@ impl<S: System> World<S> {
 /// changes no existing digest.
 impl Canonical for Fault {
     fn canonical(&self, digest: &mut Digest) {
-        digest.text(&fault_syntax::show(self, &|node: NodeId| format!("#{}", node.0)));
+        let text = fault_syntax::show(self, &|node: NodeId| format!("#{}", node.0));
+        // Stored digests have these verbs, so they stay when a command is renamed.
+        let text = if let Some(nodes) = text.strip_prefix("reconnect") {
+            format!("heal{nodes}")
+        } else if let Some(node) = text.strip_prefix("power off") {
+            format!("power{node}")
+        } else if let Some(node) = text.strip_prefix("speed up") {
+            format!("normal{node}")
+        } else {
+            text
+        };
+        digest.text(&text);
     }
 }
 

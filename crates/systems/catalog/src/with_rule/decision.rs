@@ -81,10 +81,10 @@ pub(super) fn find(
     let sentence = format!("{} {}", note.node, note.text);
     let (caption, applied) = match difference {
         Difference::Does(_) => (sentence, note.rule.clone()),
-        Difference::Omits(_) if notes.correct.iter().any(|other| other.is_like(note)) => {
+        // It may still happen later, or be missing only as a side effect of the rule.
+        Difference::Omits(_) => {
             (format!("With the rule, this does not happen now: “{sentence}”"), None)
         }
-        Difference::Omits(_) => (format!("The rule prevents this: “{sentence}”"), None),
     };
     let rule = changed_rule(note, applied, correct.rules(), bug);
     Some(Decision { at_us: note.at_us, caption, rule })
