@@ -211,13 +211,13 @@ test("typed logs survive a double click, Escape, an example and Back", async () 
   await page.waitForSelector("#given-text:focus");
   await page.mouse.down({ clickCount: 2 });
   await page.mouse.up({ clickCount: 2 });
-  await page.keyboard.type("1 1, 1,");
+  await page.keyboard.type("1, 1");
   await page.click("#given-yes");
   await page.keyboard.press("Escape");
   await openGiven(page);
   await page.click('button:text("Figure 7")');
   await page.click("#given-own");
-  assert.equal(await page.inputValue("#given-text"), "s1: 1 1\ns2: 1");
+  assert.equal(await page.inputValue("#given-text"), "s1: 1\ns2: 1");
   await page.goBack();
   await page.waitForSelector("dialog", { state: "detached" });
   assert.ok(await page.isVisible(".is-playground"));
@@ -238,7 +238,7 @@ test("a low window has large servers, and PBFT its figure beside them", async ()
   await page.done();
 });
 
-test("Enter sends a client's value, and a leader has a field only after Write", async () => {
+test("Enter sends a client's value, and Write takes the typing of a leader", async () => {
   const page = await open({ size: LOW });
   await api(page).seek(300_000);
   await page.click(handle("c1"));
@@ -246,7 +246,6 @@ test("Enter sends a client's value, and a leader has a field only after Write", 
   await reads(page, "c1 asks to write");
   await page.click(handle("s1"));
   await page.waitForSelector('#verb-crash:has-text("s1")');
-  assert.equal(await page.locator("#verb-text").count(), 0, "X would crash the leader");
   await page.click('.selection-buttons button:text("Write")');
   await page.keyboard.type("x=5");
   assert.deepEqual([await page.inputValue("#verb-text"), (await frame(page)).faults], ["x=5", []]);

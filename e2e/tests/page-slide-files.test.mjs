@@ -65,6 +65,7 @@ test("the page on a disk saves a well-formed PPTX without a network", async () =
   await isReady(page);
   await api(page).open(DECK);
   await showButtons(page);
+  await page.check("#include-notes");
   const [download] = await Promise.all([page.waitForEvent("download"), page.click("#save-pptx")]);
   assert.equal(download.suggestedFilename(), "a-talk.pptx");
   await eventually.match(() => page.innerText("#slide-files-status"), /Saved 4 slides.*no pictures for slide 3/);

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use protocol::NodeId;
+use scene::Order;
 use sim::{Names, PacketId, World};
 use view_model::{CodeLine, Pseudocode};
 
@@ -284,7 +285,7 @@ impl Line {
     fn show(&self, variant: Variant<'_>, values: Option<String>) -> CodeLine {
         let mut bugs = self.bugs.clone();
         bugs.retain(|(name, _)| (variant.has_bug)(name));
-        bugs.sort_by_key(|(_, code)| *code != CodeLine::REMOVED);
+        bugs.order_by_key(|(_, code)| *code != CodeLine::REMOVED);
         let injected = bugs.iter().find(|(name, _)| Some(*name) == variant.injected);
         CodeLine {
             depth: self.depth,

@@ -1,7 +1,8 @@
 //! Sorting with one copy of the algorithm for all callers.
 //!
 //! The standard library compiles its sort for each closure, which is 2 kB of the page's download
-//! each time. The views sort in dozens of places, and their lists are short.
+//! each time. The views sort in dozens of places, and their lists are short. Collecting into a
+//! `BTreeSet` or a `BTreeMap` also sorts, whereas `insert` and `extend` do not.
 
 use std::cmp::Ordering;
 

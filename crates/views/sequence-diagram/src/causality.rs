@@ -57,7 +57,8 @@ impl Diagram {
 
     /// The past and the future of a step, as far as the diagram reaches. `None` unless it is a node's.
     pub fn causality(&self, step: u64) -> Option<Causality> {
-        let origin = BTreeMap::from([(self.step(step)?.node?, step)]);
+        let mut origin = BTreeMap::new();
+        origin.insert(self.step(step)?.node?, step);
         let (mut past, mut future) = (origin.clone(), origin);
         let deliveries = || self.steps.iter().filter_map(|it| Some((it.step, it.delivered()?)));
         for (at, message) in deliveries().rev() {

@@ -87,7 +87,8 @@ impl Story<'_> {
             }
         }
         reasons.order_by_key(|it| it.step);
-        let mut listed: BTreeSet<_> = closing.iter().map(|it| (it.step, it.note)).collect();
+        let mut listed = BTreeSet::new();
+        listed.extend(closing.iter().map(|it| (it.step, it.note)));
         reasons.retain(|it| it.note.is_none() || listed.insert((it.step, it.note)));
         let event = closing.take_if(|_| !period.is_lasting() && !period.is_trouble());
         reasons.extend(closing.filter(|it| steps.contains(&it.step)));

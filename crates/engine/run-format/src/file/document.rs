@@ -2,7 +2,8 @@
 
 use std::fmt::{self, Write};
 
-use toml::de::{DeTable, DeValue};
+use toml::Spanned;
+use toml::de::{DeString, DeTable, DeValue};
 
 use super::multiline::Multiline;
 use super::write::{Key, Quoted};
@@ -34,9 +35,17 @@ fn write_table(table: &DeTable<'_>, prefix: &str, out: &mut String) -> fmt::Resu
     Ok(())
 }
 
+/// The keys and values of a table, as the file lists them.
+pub(super) fn entries_in_order<'t>(
+    table: &'t DeTable<'t>,
+) -> Vec<(&'t Spanned<DeString<'t>>, &'t Spanned<DeValue<'t>>)> {
+    let mut entries: Vec<_> = table.iter().collect();
+    entries.sort_unstable_by_key(|(key, _)| key.span().start);
+    entries
+}
+
 fn in_order<'t>(table: &'t DeTable<'t>) -> Vec<(Key<'t>, &'t DeValue<'t>)> {
-    let mut fields: Vec<_> = table.iter().collect();
-    fields.sort_by_key(|(key, _)| key.span().start);
+    let fields = entries_in_order(table);
     fields.into_iter().map(|(key, value)| (Key(key.get_ref()), value.get_ref())).collect()
 }
 

@@ -9,7 +9,7 @@
 
 use std::collections::BTreeMap;
 
-use scene::Order;
+use scene::{Order};
 use verify::Ddmin;
 
 use super::candidates::{Candidate, Removal};
@@ -415,7 +415,7 @@ mod tests {
     #[test]
     fn two_groups_do_not_help_each_other() {
         let mut found = search(4, |_, has| (has(0) || has(1)) && (has(2) || has(3)));
-        found.sets.sort_by(|one, other| one.0.cmp(&other.0));
+        found.sets.order_by(|one, other| one.0.cmp(&other.0));
         assert_eq!(found.sets, [(vec![0, 1], AnyOne), (vec![2, 3], AnyOne)]);
     }
 

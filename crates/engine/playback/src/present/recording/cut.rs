@@ -3,6 +3,7 @@
 use protocol::Micros;
 use run_format::solution::reveal_point;
 use run_format::{Action, Authorship, Intervention, SavedRun, Solution, Trigger};
+use scene::Order;
 use system_api::SystemRef;
 use verify::ActionState;
 
@@ -209,7 +210,7 @@ fn later_lines(
             action,
         });
     }
-    lines.sort_by_key(|line| line.at_us);
+    lines.order_by_key(|line| line.at_us);
     Ok(lines)
 }
 

@@ -8,6 +8,7 @@ use toml::de::{DeInteger, DeString, DeTable, DeValue};
 use super::{FileError, invalid};
 use crate::check::clean_text;
 use crate::duration::parse_us;
+use crate::file::document::entries_in_order;
 use crate::given::Notation;
 use crate::old_words;
 
@@ -33,9 +34,7 @@ impl<'t> Fields<'t> {
     /// Rejects unknown and duplicate fields, ignoring letter case.
     pub fn deny_unknown(&self, names: &[&'static str]) -> Result<(), FileError> {
         let mut seen: Vec<&str> = Vec::new();
-        let mut keys: Vec<_> = self.table.keys().collect();
-        keys.sort_unstable_by_key(|key| key.span().start);
-        for key in keys {
+        for (key, _) in entries_in_order(self.table) {
             let line = || line_at(self.text, key.span().start);
             let name = names.iter().find(|name| is_named(key.get_ref(), name));
             let input = abbreviate(key.get_ref());
@@ -77,8 +76,7 @@ impl<'t> Fields<'t> {
     }
 
     pub(crate) fn in_order(&self) -> Vec<(&'t str, &'t DeValue<'t>)> {
-        let mut fields: Vec<_> = self.table.iter().collect();
-        fields.sort_unstable_by_key(|(key, _)| key.span().start);
+        let fields = entries_in_order(self.table);
         fields.into_iter().map(|(key, value)| (key.get_ref().as_ref(), value.get_ref())).collect()
     }
 

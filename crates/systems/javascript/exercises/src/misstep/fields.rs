@@ -44,7 +44,8 @@ fn examine(turns: &Turns, source: &Source, index: usize, message: &Message) -> O
         false => other.input.subject() == kind,
     });
     let fields = alike.filter_map(|other| other.message()).flat_map(Message::fields);
-    let present: BTreeSet<String> = fields.map(|(name, _)| name).collect();
+    let mut present = BTreeSet::new();
+    present.extend(fields.map(|(name, _)| name));
     let reads = reads(source, &turn.input);
     let is_read = |name: &str| reads.iter().any(|read| read.field == name);
     let expected = source.starter_fields(kind).filter(|_| !turn.is_request()).unwrap_or_default();

@@ -140,7 +140,8 @@ impl Source {
 
     /// The calls that lead from `start` to each function that it can reach, the nearest first.
     pub(super) fn paths(&self, start: &Span) -> impl Iterator<Item = Vec<Span>> {
-        let mut seen = BTreeSet::from([start.name.clone()]);
+        let mut seen = BTreeSet::new();
+        seen.insert(start.name.clone());
         let mut paths = VecDeque::from([vec![start.clone()]]);
         std::iter::from_fn(move || {
             let path = paths.pop_front()?;

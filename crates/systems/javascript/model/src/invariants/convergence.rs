@@ -220,7 +220,8 @@ fn check_counter(
 
 /// Whether some of the numbers may add up to the target.
 fn is_subset_sum(target: i64, numbers: &[i64]) -> bool {
-    let mut sums = BTreeSet::from([0]);
+    let mut sums = BTreeSet::new();
+    sums.insert(0);
     for number in numbers {
         if sums.contains(&target) {
             return true;
