@@ -140,8 +140,8 @@ impl<'a> Figure<'a> {
         bars.retain(|bar| bar.is_stopped || view.overlay == Overlay::Plain);
         // What a folded message begins and another ends is routine too.
         let folded = waves::folded(diagram, story, view);
-        let routine: BTreeSet<u64> =
-            folded.iter().filter_map(|index| story.arrows[*index].arrival()).collect();
+        let mut routine = BTreeSet::<u64>::new();
+        routine.extend(folded.iter().filter_map(|index| story.arrows[*index].arrival()));
         bars.retain(|bar| {
             !(routine.contains(&bar.from) && bar.to.is_some_and(|to| routine.contains(&to)))
         });

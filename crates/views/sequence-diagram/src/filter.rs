@@ -58,7 +58,8 @@ impl Filter {
 impl Diagram {
     /// The steps that a client's request caused while it was pending, and its retries.
     pub fn steps_of(&self, request: &Span) -> BTreeSet<u64> {
-        let mut caused = BTreeSet::from([request.step]);
+        let mut caused = BTreeSet::new();
+        caused.insert(request.step);
         let until = request.to_us.unwrap_or(u64::MAX);
         for record in self.steps.iter().filter(|it| request.step < it.step && it.at_us <= until) {
             let cause = record.delivered().map_or(record.parent, |message| message.produced_in);

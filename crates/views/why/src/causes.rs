@@ -198,7 +198,8 @@ impl<'a> History<'a> {
         let Some(last) = record.delivered() else { return Vec::new() };
         let decisions = record.notes.iter().filter(|(it, _)| it.weight == Weight::KeyEvent);
         let named = decisions.flat_map(|(it, _)| it.text.nodes().iter());
-        let mut senders: BTreeSet<ActorId> = named.map(|node| node.0).collect();
+        let mut senders = BTreeSet::<ActorId>::new();
+        senders.extend(named.map(|node| node.0));
         senders.remove(&last.to);
         if !senders.contains(&last.from) {
             return Vec::new();
@@ -232,7 +233,8 @@ impl<'a> History<'a> {
             return Vec::new();
         }
         // Equal messages may have arrived before the count began.
-        let mut senders: BTreeSet<_> = messages.iter().map(|it| it.from).collect();
+        let mut senders = BTreeSet::new();
+        senders.extend(messages.iter().map(|it| it.from));
         let early = steps_of_node(opening.step + 1).filter(|it| {
             it.delivered().is_some_and(|it| is_equal(it, last) && senders.insert(it.from))
         });

@@ -216,7 +216,8 @@ impl Story<'_> {
         reasons.extend(outcome.findings.iter().map(|finding| Reason::finding(outcome, finding)));
         reasons.order_by_key(|reason| reason.step);
         // The messages behind each key note are highlighted.
-        let mut steps: BTreeSet<u64> = reasons.iter().map(|reason| reason.step).collect();
+        let mut steps = BTreeSet::new();
+        steps.extend(reasons.iter().map(|reason| reason.step));
         let history = History(self.diagram);
         for finding in outcome.findings.iter().filter(|finding| finding.note().is_some()) {
             if let Some(record) = history.get(finding.step) {

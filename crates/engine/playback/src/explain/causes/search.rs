@@ -9,7 +9,7 @@
 
 use std::collections::BTreeMap;
 
-use scene::{Order};
+use scene::Order;
 use verify::Ddmin;
 
 use super::candidates::{Candidate, Removal};

@@ -136,7 +136,8 @@ impl Set {
             }
         }
         let read = self.updates.observe(world, events)?;
-        let present: BTreeSet<Json> = read.result.items().into_iter().collect();
+        let mut present = BTreeSet::<Json>::new();
+        present.extend(read.result.items());
         let required = self.updates.ended.iter().filter(|update| read.must_include(update));
         let mut required = required.filter_map(|it| Some((element(&it.call.operation)?, it)));
         if let Some((value, update)) = required.find(|(value, _)| !present.contains(*value)) {
