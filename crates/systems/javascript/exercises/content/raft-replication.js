@@ -212,11 +212,6 @@ function countVote(node, voter) {
   }
 }
 
-/** @type {(node: SynodNode, count: number) => boolean} */
-function isMajority(node, count) {
-  return count > node.all.length / 2;
-}
-
 /** @param {SynodNode} node */
 function becomeLeader(node) {
   role = "leader";
