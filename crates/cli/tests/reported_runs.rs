@@ -72,6 +72,20 @@ fn registration_is_not_passed_on() {
 }
 
 #[test]
+fn extra_entry_of_an_earlier_epoch_lights_the_line_for_snap() {
+    let run = "system = 'zookeeper'\nseed = 7\nuntil = '8s'
+        action = [
+            { when = 'all connected', do = 'c3 connect s3; c1 create /a' },
+            { when = 'c1 answered', do = 'partition s3 c3 | s1 s2 c1 c2; c3 create /lost' },
+            { when = 'epoch 2', do = 'c1 create /kept' },
+            { when = 'exists /kept', do = 'heal all' },
+        ]";
+    synod(&["why", "-", "--at", "903ms", "--about", "s2"], run)
+        .assert_prints("else if it is past the end of that history: send TRUNC")
+        .assert_prints(">   else: send SNAP");
+}
+
+#[test]
 fn jump_lights_the_line_about_the_wall_clock() {
     synod(&["why", "redlock-clock-jump"], "")
         .assert_prints("> a master measures each TTL by its wall clock, which can jump");

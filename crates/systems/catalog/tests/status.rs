@@ -56,3 +56,13 @@ fn byzantine_primary_remains_leader() {
     assert!(frame.scene.actors[0].is_leader);
     assert_eq!(frame.metrics.leader.unwrap().leaderless_us, 0);
 }
+
+#[test]
+fn total_loss_cuts_off_every_client() {
+    let mut sim = Sim::open(&synod_catalog::playground::start("raft").unwrap());
+    sim.run_for(SECOND);
+    sim.intervene("loss 1000");
+    sim.run_for(SECOND);
+    let status = sim.0.status().text().to_string();
+    assert!(status.contains("c1") && status.contains("c2"), "{status}");
+}

@@ -172,3 +172,12 @@ fn caption_stays_between_stops() {
     sim.run_for(sim.time_to_next_stop() - 1);
     assert_eq!(sim.stop().caption, generated);
 }
+
+#[test]
+fn healing_is_not_told_as_no_change() {
+    let mut sim = Sim::open(&crate::harness::scripted("system = 'etcd'", &[]));
+    sim.run_for(3_000_000);
+    sim.outcome_of(&["isolate follower"]);
+    let text = sim.outcome_of(&["heal all"]).text().to_string();
+    assert!(text.contains("leader") && !text.contains("Nothing changes"), "{text}");
+}
