@@ -41,13 +41,6 @@ struct Note {
     is_unique: bool,
 }
 
-impl Note {
-    /// Whether the same node says the same, at whatever time.
-    fn is_like(&self, other: &Self) -> bool {
-        self.node == other.node && self.text == other.text
-    }
-}
-
 enum Difference<'a> {
     /// A note of the correct run.
     Does(&'a Note),
@@ -166,8 +159,11 @@ fn mark_unique(notes: &mut [Note], others: &[Note], hop_us: u64) {
     // The other run may have more notes than were read.
     let known_us = others.get(NOTES_MAX - 1).map_or(u64::MAX, |last| last.at_us);
     for note in notes {
-        let is_same =
-            |other: &Note| other.at_us.abs_diff(note.at_us) <= hop_us && other.is_like(note);
+        let is_same = |other: &Note| {
+            other.at_us.abs_diff(note.at_us) <= hop_us
+                && other.node == note.node
+                && other.text == note.text
+        };
         note.is_unique = note.at_us + hop_us < known_us && !others.iter().any(is_same);
     }
 }
