@@ -58,7 +58,9 @@ test("typing after a click on a client sends a request, and Space then pauses", 
   assert.deepEqual([await faults(page), await isPlaying(page)], [[], false]);
 
   await page.focus(handle("c2"));
+  const before = await api(page).digest();
   await page.keyboard.press("Enter");
+  assert.deepEqual([await isSelected(page, "c2"), await api(page).digest()], [true, before], "Enter only selects");
   await page.keyboard.press("x");
   assert.deepEqual([await faults(page), await page.inputValue("input:focus")], [[], "x"], "also after a selection by keyboard");
   await page.done();

@@ -54,8 +54,8 @@ impl App {
         let is_text = press.character.is_some_and(|typed| {
             typed.is_alphabetic() || typed == '/' || typed.is_numeric() && is_client
         });
-        // A button keeps its Enter.
-        let is_sent = press.key == "Enter" && matches!(press.focus, Focus::Page | Focus::Stage);
+        // A button keeps its Enter. So does a node, which that press may have only just selected.
+        let is_sent = press.key == "Enter" && press.focus == Focus::Page;
         let is_for_field =
             if press.control { press.key.eq_ignore_ascii_case("v") } else { is_text || is_sent };
         is_for_field && !press.alt && press.focus != Focus::Field && self.dialogs.open.is_none()
