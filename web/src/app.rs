@@ -43,6 +43,7 @@ mod pointing;
 mod preferences;
 mod stress_scene;
 mod view;
+mod whiteboard;
 
 use catalog::job::JobProgress;
 use run_format::SourceFile;
@@ -71,6 +72,7 @@ use crate::session::comparison::Comparison;
 use crate::session::player::PLAY_BUDGET_MS;
 use crate::tools::dialogs::{CopyResult, Dialog, Dialogs};
 use crate::tools::presenter::Presenter;
+use crate::tools::whiteboard::Whiteboard;
 use crate::tools::workbench;
 use crate::ui::effect::{Derived, Effect, Effects, JobKind};
 use crate::ui::intent::{Intent, PageAction, WorkbenchIntent};
@@ -141,6 +143,7 @@ pub(crate) struct App {
     workspace: Workspace,
     dialogs: Dialogs,
     presenter: Presenter,
+    whiteboard: Whiteboard,
     pointer: Pointer,
     notice: Option<Notice>,
     preferences: Preferences,
@@ -170,6 +173,7 @@ impl Component for App {
             ),
             dialogs: Dialogs::load(),
             presenter: Presenter::default(),
+            whiteboard: Whiteboard::default(),
             pointer: Pointer::default(),
             notice: None,
             preferences,
@@ -381,6 +385,9 @@ impl App {
     /// Recomputes stale data, executes the effects, and brings the browser in line with the state.
     fn commit(&mut self, mut fx: Effects) {
         self.workspace.refresh(&mut fx);
+        if let Some(part) = self.whiteboard_part() {
+            (part.refresh)(&mut self.whiteboard, &self.workspace);
+        }
         // This comes first, because the old entry has to keep its title and its run.
         if let Some(replaced) = self.workspace.replaced.take() {
             self.history.push(&replaced, &mut self.workspace);

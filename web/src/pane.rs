@@ -204,8 +204,6 @@ impl Pane {
             self.data.inspection =
                 inspect_tree_node(&self.data.frame.scene, node).map(ByAddress::new);
         }
-        self.data.inbox =
-            self.run.is_manual().then(|| ByAddress::new(self.run.simulation.inspector().inbox()));
     }
 
     pub(crate) fn refresh_event_log(&mut self) {

@@ -9,4 +9,5 @@ pub(crate) mod presenter;
 mod shared_draft;
 pub(crate) mod slide_files;
 mod versions;
+pub(crate) mod whiteboard;
 pub(crate) mod workbench;

@@ -33,6 +33,7 @@ mod slides;
 mod start;
 #[cfg(test)]
 mod tests;
+mod whiteboard;
 
 use run_format::Arrangement;
 
@@ -280,7 +281,8 @@ impl Workspace {
             self.session.runs.iter_mut().any(|it| it.run.simulation.script().withholds_diagnosis());
         for pane in self.session.runs.iter_mut() {
             pane.refresh_table();
-            pane.diagnosis = pane.run.simulation.inspector().diagnosis().filter(|_| !is_withheld);
+            pane.diagnosis = // On the whiteboard, nothing is stalled that the next move could not change.
+                pane.run.simulation.inspector().diagnosis().filter(|_| !is_withheld && !pane.run.simulation.is_on_whiteboard());
         }
         self.session.runs.active.refresh_selection();
         if !self.view.is_simple() {

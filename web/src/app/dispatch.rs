@@ -32,6 +32,7 @@ impl App {
         let has_closed = closed_menu || closed_notice && self.dialogs.open.is_none();
         let is_spent = has_closed && intent == Intent::of(PageAction::Escape);
         if !is_spent
+            && let Some(intent) = self.meaning_on_whiteboard(intent)
             && !self.passes_enter_to_field(&intent)
             && let Some(intent) = self.held_actions.admit(intent, &self.workspace.session.runs)
         {
@@ -49,6 +50,13 @@ impl App {
             {
                 self.workspace.leave_home(fx);
             }
+        }
+    }
+
+    fn meaning_on_whiteboard(&self, intent: Intent) -> Option<Intent> {
+        match self.whiteboard_part().filter(|_| self.dialogs.open.is_none()) {
+            Some(part) => (part.meaning_of)(self, intent),
+            None => Some(intent),
         }
     }
 
@@ -71,7 +79,8 @@ impl App {
     }
 
     pub(super) fn route_intent(&mut self, intent: Intent, fx: &mut Effects) {
-        let Self { workspace, dialogs, preferences, .. } = self;
+        let whiteboard_part = self.whiteboard_part();
+        let Self { workspace, dialogs, preferences, whiteboard, .. } = self;
         match intent {
             Intent::Do(action) => self.route_action(action, fx),
             Intent::Playback(intent) => workspace.session.handle(&intent, fx),
@@ -86,6 +95,11 @@ impl App {
             Intent::Diagram(intent) => self.handle_diagram(intent, fx),
             Intent::Run(intent) => workspace.handle_run(intent, fx),
             Intent::Playground(intent) => workspace.handle_playground(intent, fx),
+            Intent::Whiteboard(intent) => {
+                if let Some(part) = whiteboard_part {
+                    (part.handle)(whiteboard, intent, workspace, fx);
+                }
+            }
             Intent::Deck(intent) => workspace.handle_deck(&intent, fx),
             Intent::Workbench(intent) => _ = workspace.update_workbench(intent, fx),
             Intent::Dialog(intent) => dialogs.handle(intent, workspace, fx),

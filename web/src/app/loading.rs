@@ -23,8 +23,8 @@ use crate::ports::engine;
 use crate::ports::parts::{self, Download, Requester};
 use crate::tools::dialogs::{Dialog, Needs, has_tools};
 use crate::ui::intent::{
-    Action, ComparisonIntent, DeckIntent, DialogIntent, Intent, PageAction, PlaybackAction,
-    RunIntent, ToolIntent, Variation, WorkbenchIntent,
+    Action, ComparisonIntent, DeckIntent, DialogIntent, FaultIntent, Intent, PageAction,
+    PlaybackAction, RunAction, RunIntent, ToolIntent, Variation, WorkbenchIntent,
 };
 use crate::workspace::{Destination, Launch, Next, Previous, Workspace};
 
@@ -185,7 +185,8 @@ fn missing_after_player(msg: &Msg, workspace: &Workspace) -> Vec<Download> {
         Some(link) => link.systems(),
         None => needed_systems(msg, workspace),
     });
-    if link.as_ref().is_some_and(Link::needs_tools) && !has_loaded(Download::Tools) {
+    let has_move = command_of(msg).is_some_and(run_format::may_use_whiteboard);
+    if (has_move || link.as_ref().is_some_and(Link::needs_tools)) && !has_loaded(Download::Tools) {
         missing.push(Download::Tools);
     }
     if needs_controls(msg) && !has_loaded(Download::Controls) {
@@ -258,7 +259,7 @@ fn missing_systems(needed: Systems) -> Vec<Download> {
 
 /// What an intent needs for the dialog or window that it may open, or for the job that it starts.
 fn needs(intent: &Intent, workspace: &Workspace) -> Needs {
-    if *intent == Intent::of(PageAction::Speaker) {
+    if *intent == Intent::of(PageAction::Speaker) || *intent == Intent::of(RunAction::Whiteboard) {
         Needs::Tools
     } else if let Intent::Do(action) = intent {
         Dialog::opened_by(*action, workspace).map_or(Needs::Nothing, |it| it.needs())
@@ -285,6 +286,19 @@ fn text_to_open(msg: &Msg) -> Option<&str> {
     | Msg::PaneIntent(_, Intent::Run(RunIntent::Open(text)))
     | Msg::ApiCall(Request::Open(text) | Request::Load(text), _)
     | Msg::FileRead(Ok(text)) = msg
+    {
+        Some(text)
+    } else {
+        None
+    }
+}
+
+/// The text of a command that a user or a program has entered.
+fn command_of(msg: &Msg) -> Option<&str> {
+    if let Msg::Intent(Intent::Fault(
+        FaultIntent::SendCommand(text) | FaultIntent::Intervene(text),
+    ))
+    | Msg::ApiCall(Request::Inject(text), _) = msg
     {
         Some(text)
     } else {

@@ -4,7 +4,7 @@ use run_format::Arrangement;
 use yew::{AttrValue, Html, html};
 
 use super::{App, controls};
-use crate::features::caption::{Caption, diagnosis, why_button};
+use crate::features::caption::{Caption, CaptionText, diagnosis, why_button};
 use crate::features::deck::slide_counter;
 use crate::features::faults::selection;
 use crate::features::header::{Header, SimpleHeader, bug_badge};
@@ -78,7 +78,8 @@ impl App {
     fn bar(&self) -> Html {
         let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
         if workspace.playground().is_some() {
-            return (controls::loaded().playground_bar)(self);
+            let own_bar = self.whiteboard_part().map(|part| part.bar);
+            return own_bar.unwrap_or(controls::loaded().playground_bar)(self);
         }
         // The author, a verdict or an outcome has said why already.
         let is_told = workspace.pane().data.frame.is_told()
@@ -88,7 +89,9 @@ impl App {
         let has_room = !workspace.is_card() && workspace.edited_slide.is_none();
         let stall = workspace.captions().diagnosis().filter(|_| !is_told && has_room);
         let choices = workspace.quiz().choices();
+        // The whiteboard has a row of its own for the selection.
         let choice = controls::entries()
+            .filter(|_| !workspace.takes_moves())
             .and_then(|part| (part.selection_buttons)(self))
             .or_else(|| choices.map(|choices| choices.view(intent)));
         html! {
@@ -183,7 +186,8 @@ impl App {
         }
         // A speaker tells the audience what can be done, and a diagram has no node to crash.
         let has_hint = !workspace.environment.has_audience(&workspace.view)
-            && workspace.arrangement() != Arrangement::Sequence;
+            && workspace.arrangement() != Arrangement::Sequence
+            && !workspace.takes_moves();
         html! {
             <>
                 if !workspace.environment.has_audience(&workspace.view) { { self.tree_button() } }
@@ -279,7 +283,10 @@ impl App {
 
     pub(super) fn caption(&self) -> Html {
         let workspace = &self.workspace;
-        let row = workspace.caption_row();
+        let mut row = workspace.caption_row();
+        if let Some(question) = self.whiteboard_part().and_then(|part| (part.question)(self)) {
+            row.text = CaptionText::Move(question, view_model::Sentence::default());
+        }
         let panes = workspace.session.runs.in_order();
         let frames: Vec<_> = panes.iter().map(|pane| pane.data.panel_frame.clone()).collect();
         let slot = row.violation.as_ref().map(|violation| violation.slot).unwrap_or_default();

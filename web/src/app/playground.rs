@@ -4,7 +4,7 @@ use system_api::Act;
 use yew::{Html, html};
 
 use super::App;
-use crate::features::playground::row::{Row, cluster_button, tally};
+use crate::features::playground::row::{Row, cluster_button, mode_switch, tally};
 use crate::features::playground::{experiment, overlay, sizes};
 use crate::features::timeline::speeds;
 use crate::pane::diagram::view::switch;
@@ -30,7 +30,7 @@ impl App {
                 given_noun={pane.run.system.system.spec().given_state.map(|given| given.noun)}
                 sizes={sizes::of(pane, autopilot.wanted_members)}
                 settings={pane.data.settings.clone()}
-                network={pane.run.simulation.faults().network()}
+                network={Some(pane.run.simulation.faults().network())}
                 has_chaos={autopilot.has_chaos()}
                 {is_folded}
                 intent={intent.clone()}
@@ -62,6 +62,7 @@ impl App {
                     { switch(workspace.arrangement(), intent) }
                 </div>
                 <div class="playground-time">
+                    { mode_switch(pane, intent) }
                     { step(PlaybackAction::GoToStart, "Rewind to time zero", "«") }
                     { step(PlaybackAction::StepBack, "Previous event", "‹") }
                     { icon_button(

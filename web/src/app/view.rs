@@ -30,6 +30,7 @@ impl App {
             workspace.is_home.then_some("is-home"),
             workspace.view.is_simple().then_some("is-simple"),
             workspace.playground().map(|_| "is-playground"),
+            self.whiteboard_part().map(|_| "is-whiteboard"),
             workspace.view.is_lecture.then_some("is-lecture"),
             workspace.environment.is_embedded().then_some("is-embedded"),
             deck.and_then(OpenDeck::card).map(|_| "has-card"),
@@ -100,7 +101,12 @@ impl App {
             Some(part) if is_playground || has_own_faults => (part.stage_buttons)(self),
             Some(_) | None => Html::default(),
         };
-        let has_strip = workspace.strips.main.is_some() && !is_playground;
+        let whiteboard = self.whiteboard_part();
+        let additions = picture::Additions {
+            overlay: html! { <>{ overlay }{ whiteboard.map(|part| (part.overlay)(self)).unwrap_or_default() }</> },
+            side: whiteboard.map(|part| (part.side)(self)).unwrap_or_default(),
+        };
+        let has_strip = workspace.strips.main.is_some() && !is_playground && whiteboard.is_none();
         html! {
             <main {class}>
                 if workspace.is_home {
@@ -114,8 +120,9 @@ impl App {
                     { (player_part::loaded().caption)(self) }
                 }
                 { view(editor) }
-                { picture::view(workspace, self.dialogs.open.as_ref(), &overlay, &self.callbacks) }
+                { picture::view(workspace, self.dialogs.open.as_ref(), &additions, &self.callbacks) }
                 { view(listing) }
+                if let Some(part) = whiteboard { { (part.row)(self) } }
                 if shows_slider { { (controls::loaded().slider)(self) } }
                 if has_strip { { (controls::loaded().strip)(self) } }
                 if workspace.is_home {
@@ -263,7 +270,6 @@ impl App {
                 is_log_filtered={data.filters_by_node}
                 inspection={data.inspection.clone()}
                 fault_menu={data.fault_menu.clone()}
-                inbox={data.inbox.clone()}
                 run={run.saved.clone()}
                 selected={selection.clone()}
                 command_error={command_error.clone().map(AttrValue::from)}

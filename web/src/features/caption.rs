@@ -52,6 +52,8 @@ pub(crate) enum CaptionText {
     Outcome(Narration),
     /// The two lines of a playground. The large one is its status or its newest headline.
     Playground { large: view_model::Sentence, small: view_model::Sentence, is_unsafe: bool },
+    /// The result of a move on the whiteboard, above the refusals.
+    Move(view_model::Sentence, view_model::Sentence),
     /// The question of an experiment, above its answer.
     Answer(&'static system_api::Experiment),
     /// A caption from the scenario's script, and the scenario's source.
@@ -78,6 +80,7 @@ impl CaptionText {
             Self::Event(_)
             | Self::Outcome(_)
             | Self::Playground { .. }
+            | Self::Move(..)
             | Self::Answer(_)
             | Self::Attempt(..)
             | Self::Pair(_) => "ltr",
@@ -89,6 +92,7 @@ impl CaptionText {
         match self {
             Self::Event(narration) | Self::Attempt(_, narration) => narration.headline.to_string(),
             Self::Playground { large, .. } => large.to_string(),
+            Self::Move(result, refusals) => format!("{result} {refusals}"),
             Self::Answer(experiment) => experiment.answer.to_owned(),
             Self::Outcome(lines) => {
                 format!("{} {}", lines.headline, lines.detail)
@@ -329,6 +333,14 @@ fn content(
                 </p>
             </>
         },
+        CaptionText::Move(result, refusals) => html! {
+            <>
+                <p class={classes!("headline", (result.chars().count() > ONE_LINE_MAX).then_some("is-wordy"))}>
+                    { spotlight::sentence(result, scenes[0]) }
+                </p>
+                <p class="refusals">{ spotlight::sentence(refusals, scenes[0]) }</p>
+            </>
+        },
         CaptionText::Answer(experiment) => html! {
             <>
                 <p class="small-line">{ experiment.question }</p>
@@ -383,6 +395,7 @@ fn second_line(
         CaptionText::Scripted(_, source) if *second_line == SecondLine::Details => ("", &**source),
         CaptionText::Outcome(_)
         | CaptionText::Playground { .. }
+        | CaptionText::Move(..)
         | CaptionText::Answer(_)
         | CaptionText::Pair(_) => ("", ""),
         CaptionText::Scripted(..)

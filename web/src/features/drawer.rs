@@ -29,7 +29,6 @@ pub(crate) use self::script::NOW_ID;
 use self::script::script;
 use self::settings::Settings;
 use self::state::state;
-use super::faults;
 use crate::base::ByAddress;
 use crate::ports::document;
 use crate::session::comparison::ComparisonResults;
@@ -38,8 +37,7 @@ use crate::ui::intent::{Intent, Tab, ViewAction, ViewIntent};
 /// A tab with its element id and its label.
 type TabInfo = (Tab, &'static str, &'static str);
 
-const TABS: [TabInfo; 9] = [
-    (Tab::Inbox, "tab-inbox", "Inboxes"),
+const TABS: [TabInfo; 8] = [
     (Tab::Events, "tab-events", "Events"),
     (Tab::Inspect, "tab-inspect", "Inspect"),
     (Tab::Faults, "tab-faults", "Faults"),
@@ -75,8 +73,6 @@ pub(crate) struct DrawerProps {
     pub(crate) inspection: Option<ByAddress<Inspection>>,
     /// All faults for the selection or the cluster, loaded while their tab is open.
     pub(crate) fault_menu: ByAddress<Vec<MenuGroup>>,
-    /// The events that can happen next, if the clock is stopped.
-    pub(crate) inbox: Option<ByAddress<Vec<MenuGroup>>>,
     /// The run as it was opened, with its questions and its source.
     pub(crate) run: ByAddress<SavedRun>,
     pub(crate) selected: Option<Selection>,
@@ -91,7 +87,6 @@ pub(crate) fn Drawer(props: &DrawerProps) -> Html {
     let panel = match props.tab {
         Tab::Events => html! { <>{ node_filter(props) }{ event_log(&props.event_log, intent) }</> },
         Tab::Inspect => inspect(props),
-        Tab::Inbox => inbox(props),
         Tab::Faults => console(props),
         Tab::State => state(&frame.scene),
         Tab::Metrics => metrics(props),
@@ -164,13 +159,12 @@ fn node_filter(drawer: &DrawerProps) -> Html {
 fn tabs(drawer: &DrawerProps) -> Html {
     html! {
         <div class="tabs" role="tablist" aria-label="Details">
-            { for visible_tabs(drawer).iter().enumerate().map(|(index, (tab, id, label))| {
+            { for TABS.iter().enumerate().map(|(index, (tab, id, label))| {
                 let (open, tab) = (*tab == drawer.tab, *tab);
                 let onclick = drawer.intent.reform(move |_| Intent::View(ViewIntent::Tab(tab)));
                 let intent = drawer.intent.clone();
-                let tabs = visible_tabs(drawer);
                 let onkeydown =
-                    move |event: KeyboardEvent| on_tab_key(&event, tabs, index, &intent);
+                    move |event: KeyboardEvent| on_tab_key(&event, index, &intent);
                 html! {
                     <button key={*id} type="button" role="tab" id={*id} class="tab" aria-controls={
                         PANEL_ID
@@ -183,35 +177,16 @@ fn tabs(drawer: &DrawerProps) -> Html {
     }
 }
 
-/// The tabs of this run. Only a run with a stopped clock has inboxes.
-fn visible_tabs(drawer: &DrawerProps) -> &'static [TabInfo] {
-    &TABS[usize::from(drawer.inbox.is_none())..]
-}
-
-/// The inbox of each node.
-fn inbox(drawer: &DrawerProps) -> Html {
-    let groups = drawer.inbox.as_deref().map_or(&[][..], |groups| groups);
-    html! {
-        <div class="console inbox">
-            <h2 class="unseen">{ "Pending events" }</h2>
-            <p class="offer-help">
-                { "The clock is stopped. Choose the next event; ← steps back." }
-            </p>
-            { faults::groups(groups, &drawer.intent) }
-        </div>
-    }
-}
-
 /// Moves between the tabs with the arrow keys.
-fn on_tab_key(event: &KeyboardEvent, tabs: &[TabInfo], index: usize, intent: &Callback<Intent>) {
+fn on_tab_key(event: &KeyboardEvent, index: usize, intent: &Callback<Intent>) {
     let target = match event.key().as_str() {
-        "ArrowRight" => (index + 1) % tabs.len(),
-        "ArrowLeft" => (index + tabs.len() - 1) % tabs.len(),
+        "ArrowRight" => (index + 1) % TABS.len(),
+        "ArrowLeft" => (index + TABS.len() - 1) % TABS.len(),
         "Home" => 0,
-        "End" => tabs.len() - 1,
+        "End" => TABS.len() - 1,
         _ => return,
     };
-    let (tab, id, _) = tabs[target];
+    let (tab, id, _) = TABS[target];
     intent.emit(Intent::View(ViewIntent::Tab(tab)));
     document::focus(id);
     event.prevent_default();

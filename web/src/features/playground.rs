@@ -49,7 +49,7 @@ impl Autopilot {
         self.fault_steps.partition_point(|step| *step <= self.step)
     }
 
-    /// Stops after Undo, a rewind or an unexpected violation, and forgets a run that has been replaced.
+    /// Stops after Undo, a rewind or an unexpected violation, and on the whiteboard. It also forgets a run that has been replaced.
     pub(crate) fn follow(&mut self, session: &Session) {
         let pane = &session.runs.active;
         if self.run.as_ref() != Some(&pane.run.saved) {
@@ -60,7 +60,7 @@ impl Autopilot {
             .reported
             .as_ref()
             .is_some_and(|report| self.step < report.step && report.broken_assumption.is_none());
-        if frame.position.step < self.step || has_new_violation {
+        if frame.position.step < self.step || has_new_violation || pane.run.takes_moves() {
             (self.chaos, self.wanted_members) = (None, None);
         }
         self.step = frame.position.step;

@@ -78,16 +78,6 @@ impl ViewState {
         if run.saved.script.iter().any(|action| action.view().is_some()) {
             self.arrangement = None;
         }
-        self.adapt_drawer_to(run);
-    }
-
-    pub(crate) fn adapt_drawer_to(&mut self, run: &Run) {
-        if run.needs_inboxes() {
-            self.level = Level::AllControls;
-            self.drawer = DrawerState { is_open: true, tab: Tab::Inbox };
-        } else if self.drawer.tab == Tab::Inbox {
-            self.drawer.tab = Tab::Events;
-        }
     }
 
     /// Whether the simple player is shown, as it also is in the lecture view.

@@ -61,8 +61,6 @@ pub(crate) struct PaneData {
     pub(crate) verbs: ByAddress<view_model::Verbs>,
     /// All faults for the selection. They are read only while they are on screen.
     pub(crate) fault_menu: ByAddress<Vec<MenuGroup>>,
-    /// The events that can happen next, if the clock is stopped.
-    pub(crate) inbox: Option<ByAddress<Vec<MenuGroup>>>,
     pub(crate) settings: ByAddress<Vec<SettingForm>>,
     pub(super) main_picture: MainPicture,
     /// The stage as text, for screen readers.
@@ -113,7 +111,6 @@ impl PaneData {
             actions: ByAddress::new(simulation.faults().actions(None)),
             verbs: ByAddress::default(),
             fault_menu: ByAddress::default(),
-            inbox: None,
             settings: ByAddress::new(simulation.setup().settings()),
             alt_text: ByAddress::default(),
             panel_frame: frame.clone(),

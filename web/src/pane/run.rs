@@ -193,14 +193,18 @@ impl Run {
         if self.saved.title.is_empty() { "Untitled run" } else { &self.saved.title }
     }
 
-    /// Whether the clock is stopped, so that the user schedules each event.
+    /// Whether it has begun with a stopped clock.
     pub(crate) fn is_manual(&self) -> bool {
         self.saved.clock == ClockMode::Stopped
     }
 
-    /// Whether it advances only through the inboxes of its nodes.
-    pub(crate) fn needs_inboxes(&self) -> bool {
-        self.is_manual() && self.saved.script.is_empty()
+    /// Whether the user can make a move at the playhead: on the whiteboard, or in a run that has
+    /// neither a clock nor a script.
+    pub(crate) fn takes_moves(&self) -> bool {
+        self.simulation.is_on_whiteboard()
+            || self.saved.script.is_empty()
+                && self.is_manual()
+                && self.simulation.whiteboard().is_clock_stopped()
     }
 
     /// The latest code, if the run has any.

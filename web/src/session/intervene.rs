@@ -101,6 +101,10 @@ impl Session {
                 .take_if(|selection| matches!(selection, Selection::Packet(_)));
         }
         self.go_on_if_free();
+        // A move is made to be seen, even in a run that the user has paused.
+        if self.runs.active.run.simulation.is_on_whiteboard() {
+            self.play();
+        }
         self.runs.plan_consequences(self.player.clock);
         let was_playing_to_stop = self.player.cancel_play_to_stop();
         let (active, other) = self.runs.simulations();

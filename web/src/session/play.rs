@@ -119,6 +119,12 @@ impl Session {
         self.seek(Seek::Until(target, self.at_us() + UNTIL_US_MAX), fx);
     }
 
+    /// Skips to the end of the move that is playing.
+    pub(crate) fn finish_move(&mut self, fx: &mut Effects) {
+        self.runs.active.run.simulation.finish_move();
+        self.refresh(fx);
+    }
+
     /// Abandons the pending seek, and returns whether there was one.
     pub(crate) fn cancel_seek(&mut self, fx: &mut Effects) -> bool {
         self.player.pending_seek.take().inspect(|_| self.pause(fx)).is_some()
@@ -266,7 +272,7 @@ impl Session {
             }
             StopReason::Violation => !(self.player.heeds_stops() && self.is_violation_scripted()),
             // A playground in which nothing is due waits for the user.
-            StopReason::Idle => !self.is_free(),
+            StopReason::Idle => !self.is_free() || self.runs.active.run.takes_moves(),
             StopReason::Reached | StopReason::StepLimit | StopReason::TimedOut => false,
         }
     }
@@ -286,7 +292,7 @@ impl Session {
     pub(crate) fn holds_message(&self) -> bool {
         let pane = &self.runs.active;
         let Some(Selection::Packet(id)) = &pane.selection else { return false };
-        self.is_free() && pane.is_in_flight(id)
+        self.is_free() && pane.is_in_flight(id) && !pane.run.takes_moves()
     }
 
     /// Pauses before the page runs out of memory and loses the run. Returns whether it paused.

@@ -1,7 +1,8 @@
 //! The playback clock: how far each frame advances a simulation, within a time budget.
 
 use playback::{
-    AtStops, FreeCaption, FreePace, Headline, Pace, PairedRun, Rest, Seek, Simulation, StopReason,
+    AtStops, FreeCaption, FreePace, Headline, MovePace, Pace, PairedRun, Rest, Seek, Simulation,
+    StopReason,
 };
 use view_model::{Frame, Narration};
 
@@ -85,6 +86,7 @@ pub(crate) struct Player {
     other_pace: Option<Pace>,
     /// The same for a playground.
     free_pace: Option<FreePace>,
+    move_pace: MovePace,
     /// The narration of the last single step.
     step_narration: Option<Narration>,
     /// The playhead when playback began at this speed, and the real time since. The target is
@@ -112,6 +114,7 @@ impl Player {
             pace: None,
             other_pace: None,
             free_pace: None,
+            move_pace: MovePace::NEW,
             step_narration: None,
             anchor_us: 0,
             elapsed_ms: 0.0,
@@ -216,6 +219,7 @@ impl Player {
     pub(super) fn play(&mut self, at_us: u64) {
         self.anchor(at_us);
         self.mode = Mode::Playing;
+        self.move_pace = MovePace::NEW;
         self.pending_seek = None;
         self.is_paused_by_user = false;
         self.pace.iter_mut().chain(&mut self.other_pace).for_each(Pace::end_way);
@@ -282,8 +286,8 @@ impl Player {
         other: Option<&mut Simulation>,
     ) {
         self.reset(active.position().at_us);
-        // A playground has its headlines instead.
-        if active.playground().is_some() {
+        // A playground has its headlines instead, and a move its own caption.
+        if active.playground().is_some() || active.is_on_whiteboard() {
             return;
         }
         let (now_ms, lookahead) = ((self.clock)(), lookahead(other.as_deref()));
@@ -310,6 +314,9 @@ impl Player {
         self.elapsed_ms += frame.elapsed_ms;
         self.step_narration = None;
         let limit_us = self.limit_us.take().unwrap_or(u64::MAX);
+        if active.is_on_whiteboard() && other.is_none() {
+            return self.advance_moves(active, frame);
+        }
         match self.speed.filter(|_| self.mode != Mode::ToStop && self.motion == Motion::Smooth) {
             Some(speed) => {
                 (self.pace, self.other_pace, self.free_pace) = (None, None, None);
@@ -324,6 +331,25 @@ impl Player {
             }
             None => self.advance_auto(active, other, frame),
         }
+    }
+
+    fn advance_moves(&mut self, run: &mut Simulation, frame: AnimationFrame) -> Option<StopReason> {
+        (self.pace, self.other_pace, self.free_pace) = (None, None, None);
+        let was_moving = run.whiteboard().open_move_us().is_some();
+        // With reduced motion, a move is shown by its result alone.
+        let is_jump = self.motion == Motion::Reduced && was_moving;
+        let stop = self
+            .move_pace
+            .advance(run, if is_jump { MovePace::MOVE_MS_MAX } else { frame.elapsed_ms });
+        self.anchor(run.position().at_us);
+        // Without a script, each of the user's moves is a stop.
+        if self.mode == Mode::ToStop
+            && run.playground().is_some()
+            && run.whiteboard().open_move_us().is_none()
+        {
+            return stop.or(Some(StopReason::ScriptedStop));
+        }
+        stop.filter(|stop| *stop != StopReason::ScriptedStop || self.heeds_stops())
     }
 
     fn advance_free(

@@ -437,7 +437,8 @@ impl Dialogs {
                 (title, "wide", body)
             }
             Dialog::Playback => {
-                let (is_manual, has_leader) = (run.is_manual(), system.has_leader);
+                let (is_manual, has_leader) =
+                    (run.simulation.whiteboard().is_clock_stopped(), system.has_leader);
                 ("Play until", "", html! { <PlaybackOptions {is_manual} {has_leader} {intent} /> })
             }
             Dialog::Qr { url } => return Some(qr::content(url.as_deref())),

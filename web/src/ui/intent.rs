@@ -17,6 +17,7 @@ mod run;
 mod table;
 mod version;
 mod view;
+mod whiteboard;
 mod workbench;
 
 pub(crate) use self::action::Action;
@@ -35,6 +36,7 @@ pub(crate) use self::run::{RunAction, RunIntent};
 pub(crate) use self::table::{ActionInfo, HelpSection, action_info, action_rows};
 pub(crate) use self::version::VersionIntent;
 pub(crate) use self::view::{LaneInterval, MainView, Tab, ViewAction, ViewIntent, WhyIntent};
+pub(crate) use self::whiteboard::WhiteboardIntent;
 pub(crate) use self::workbench::{Code, Panel, WorkbenchIntent};
 use crate::base::Direction;
 use crate::ports::keyboard::{Focus, KeyPress};
@@ -54,6 +56,7 @@ pub(crate) enum Intent {
     Diagram(DiagramIntent),
     Run(RunIntent),
     Playground(PlaygroundIntent),
+    Whiteboard(WhiteboardIntent),
     Deck(DeckIntent),
     Workbench(WorkbenchIntent),
     Dialog(DialogIntent),

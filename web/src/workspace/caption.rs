@@ -114,11 +114,20 @@ impl Captions<'_> {
 
     /// What the run and its deck have to say.
     pub(crate) fn text(&self) -> CaptionText {
-        match (self.playground, self.pane.answered) {
+        let is_on_whiteboard = self.pane.run.simulation.is_on_whiteboard();
+        let text = match (self.playground, self.pane.answered) {
             (Some(_), Some(experiment)) => CaptionText::Answer(experiment),
-            (Some(playground), None) => CaptionText::of_playground(playground, self.session),
-            (None, _) => CaptionText::choose(self.session, self.deck, self.quiz.verdict()),
+            (Some(playground), None) if !is_on_whiteboard => {
+                CaptionText::of_playground(playground, self.session)
+            }
+            _ => CaptionText::choose(self.session, self.deck, self.quiz.verdict()),
+        };
+        if let CaptionText::Event(narration) = &text
+            && is_on_whiteboard
+        {
+            return CaptionText::Move(narration.headline.clone(), narration.detail.clone());
         }
+        text
     }
 
     fn main_text(&self, of_workbench: Option<Headline>) -> (Kind, CaptionText) {
@@ -150,7 +159,8 @@ impl Captions<'_> {
             let newest = self.pane.run.simulation.headlines(u64::MAX, 1).pop();
             return CaptionRow {
                 second_line: SecondLine::Why,
-                has_earlier: newest.is_some_and(|headline| playground.ready_us <= headline.at_us),
+                has_earlier: newest.is_some_and(|headline| playground.ready_us <= headline.at_us)
+                    && !self.pane.run.simulation.is_on_whiteboard(),
                 ..row
             };
         }
@@ -198,7 +208,7 @@ impl Captions<'_> {
     /// The status of the user's request, unless the main text already has that sentence. An outcome,
     /// a client's note and a stored caption can each have it, or word the same reply differently.
     fn untold_request(&self, text: &CaptionText) -> Option<String> {
-        self.session.first_change?;
+        self.session.first_change.filter(|_| !self.pane.run.simulation.is_on_whiteboard())?;
         let status = self.pane.run.simulation.request()?.text.to_string();
         if text.announcement().contains(&status) { None } else { Some(status) }
     }

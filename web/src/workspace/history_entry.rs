@@ -163,7 +163,6 @@ impl Workspace {
         let runs = stored_runs(file)?;
         self.session.record_change();
         let run = Run::open(runs.first.clone(), Origin::Page)?;
-        self.view.adapt_drawer_to(&run);
         self.session.end_comparison(fx);
         self.session.replace_active(run, fx);
         self.session.open_second_run(runs, fx);

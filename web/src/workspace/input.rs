@@ -37,7 +37,7 @@ impl Workspace {
                     self.enter_slide(deck.index + 1, fx);
                 }
             }
-            RunAction::ManualScheduling => self.restart(&Restart::ToggleClock, fx),
+            RunAction::Whiteboard => self.toggle_whiteboard(fx),
             RunAction::BackToScript => self.return_to_script(fx),
             RunAction::Restart => self.restart(&Restart::Same, fx),
             RunAction::StartAgain if self.deck.is_some() => self.go_to_slide(0, fx),

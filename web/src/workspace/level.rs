@@ -19,10 +19,8 @@ impl Environment {
 impl Workspace {
     /// Shows the level that suits what has just been opened.
     pub(super) fn choose_level(&mut self, fx: &mut Effects) {
-        // An exercise needs its timeline, and a stopped clock its inboxes.
-        let needs_all_controls =
-            self.has_editor() || self.deck.is_none() && self.pane().run.needs_inboxes();
-        let level = if needs_all_controls {
+        // An exercise needs its timeline.
+        let level = if self.has_editor() {
             Level::AllControls
         } else if self.environment.is_embedded() || self.session.is_free() {
             Level::Simple

@@ -104,7 +104,6 @@ impl Workspace {
                     self.session.compare_with_any(other, fx);
                 }
             }
-            Restart::ToggleClock => _ = self.reopen(saved, fx),
             Restart::Settings(_) | Restart::Bug(_) => {
                 let mut saved = saved;
                 let has_lost_captions =

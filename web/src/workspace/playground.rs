@@ -57,6 +57,15 @@ impl Workspace {
             PlaygroundIntent::ToggleChaos => {
                 self.playgrounds.autopilot.toggle_chaos(&mut self.session, fx);
             }
+            // A change of the members needs the clock, so the whiteboard starts again.
+            PlaygroundIntent::Members(count) if self.takes_moves() => {
+                let key = self.playground().map_or("servers", |playground| playground.sizes[0].0);
+                self.handle_playground(PlaygroundIntent::Setting(key, count.to_string()), fx);
+            }
+            PlaygroundIntent::AddCandidate if self.takes_moves() => {
+                let count = self.pane().run.simulation.faults().clients().len() + 1;
+                self.handle_playground(PlaygroundIntent::Setting("clients", count.to_string()), fx);
+            }
             PlaygroundIntent::Members(count) => {
                 self.playgrounds.autopilot.wanted_members = Some(count);
                 let has_begun = self.playgrounds.autopilot.change_members(&mut self.session, fx);
@@ -166,6 +175,13 @@ impl Workspace {
     /// there was one.
     fn start_again(&mut self, saved: Result<SavedRun, String>, fx: &mut Effects) -> bool {
         let Some(mut saved) = fx.report(saved) else { return false };
+        if self.takes_moves() {
+            let Some(start) = fx.report(playground::on_whiteboard(saved, &self.pane().run.saved))
+            else {
+                return false;
+            };
+            saved = start;
+        }
         saved.names.clone_from(self.pane().run.simulation.names());
         catalog::drop_unused_names(&mut saved);
         self.undoably(|page| _ = page.reopen(saved, fx));

@@ -1,6 +1,7 @@
 //! The ways to start a run again, and their errors.
 
 use catalog::decks::Runs;
+use catalog::playground;
 use playback::{OpenError, Simulation};
 use run_format::check::RunField::SettingValue;
 use run_format::{Action, ClockMode, SavedRun};
@@ -19,8 +20,6 @@ pub(crate) enum Restart {
     Same,
     /// The seed, in both runs of a comparison.
     NextSeed,
-    /// Removes the script, and stops the clock or starts it again.
-    ToggleClock,
     /// The values of the settings form, with their keys.
     Settings(Vec<(String, String)>),
     /// Injects this bug with the settings that it needs, or no bug.
@@ -35,10 +34,6 @@ impl Restart {
         match self {
             Self::Same => {}
             Self::NextSeed => saved.seed = saved.seed.wrapping_add(1) % 1_000_000,
-            Self::ToggleClock => {
-                saved.script.clear();
-                saved.clock = if run.is_manual() { ClockMode::Running } else { ClockMode::Stopped };
-            }
             Self::Settings(values) => {
                 for (key, value) in values {
                     change_setting(&mut saved, key, value)?;
@@ -60,7 +55,12 @@ impl Restart {
         catalog::drop_unused_names(&mut saved);
         if run.simulation.playground().is_some() && saved.clock == ClockMode::Running {
             // If the settings are invalid, opening the run reports that beside their field.
-            return Ok(catalog::playground::restart(saved.clone()).unwrap_or(saved));
+            let restart = if run.simulation.is_on_whiteboard() {
+                playground::restart_on_whiteboard
+            } else {
+                playground::restart
+            };
+            return Ok(restart(saved.clone()).unwrap_or(saved));
         }
         Ok(saved)
     }
@@ -152,11 +152,9 @@ mod tests {
         let saved = SavedRun { seed: 999_999, ..SavedRun::new("raft") };
         let mut page = workspace("");
         page.open(saved.clone(), Origin::Page, &mut Effects::default()).unwrap();
-        for (restart, expected) in [
-            (Restart::Same, saved.clone()),
-            (Restart::NextSeed, SavedRun { seed: 0, ..saved.clone() }),
-            (Restart::ToggleClock, SavedRun { clock: ClockMode::Stopped, ..saved }),
-        ] {
+        for (restart, expected) in
+            [(Restart::Same, saved.clone()), (Restart::NextSeed, SavedRun { seed: 0, ..saved })]
+        {
             assert_eq!(restart.of(page.pane()).unwrap(), expected);
         }
     }

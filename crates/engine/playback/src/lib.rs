@@ -104,6 +104,7 @@ pub use input::names::drop_unused_names;
 pub use observe::request::RequestStatus;
 pub use present::free_caption::{FreeCaption, Rest};
 pub use present::free_pace::FreePace;
+pub use present::move_pace::MovePace;
 pub use present::pace::{AtStops, Pace, PairedRun};
 pub use present::recording::{generated_stop, record};
 pub use simulation::{Meaning, Simulation};
@@ -114,6 +115,8 @@ pub use story::spotlight;
 pub use story::what_if::Consequences;
 pub use timeline::Timeline;
 pub use timeline::headlines::Headline;
-pub use views::{AppliedRule, Fate, Inspector, Reply, RunMetrics, RunSetup, replies};
+pub use views::{
+    AppliedRule, Fate, Inspector, ListedMove, Reply, RunMetrics, RunSetup, Whiteboard, replies,
+};
 pub use write::scenario::captioned_scenario;
 pub use write::{history, trace};

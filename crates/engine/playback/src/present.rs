@@ -3,5 +3,6 @@
 mod cue;
 pub(crate) mod free_caption;
 pub(crate) mod free_pace;
+pub(crate) mod move_pace;
 pub(crate) mod pace;
 pub(crate) mod recording;

@@ -32,7 +32,7 @@ use crate::views::operations::OperationLog;
 use crate::views::pseudocode::{self, AppliedRule};
 use crate::views::step_records::StepRecords;
 use crate::views::tables::Tables;
-use crate::views::{Inspector, RunMetrics, RunSetup, event_log, frame, waiting};
+use crate::views::{Inspector, RunMetrics, RunSetup, Whiteboard, event_log, frame, waiting};
 
 /// A run of one system, as the page and the command line drive it.
 pub struct Simulation {
@@ -140,6 +140,16 @@ impl Simulation {
     /// The details of the nodes, links and messages at the playhead.
     pub fn inspector(&self) -> Inspector<'_> {
         Inspector::of(&self.timeline)
+    }
+
+    /// Whether the playhead is on the whiteboard.
+    pub const fn is_on_whiteboard(&self) -> bool {
+        self.timeline.playhead().world().is_whiteboard()
+    }
+
+    /// The moves that were made, and those that can be made at the playhead.
+    pub const fn whiteboard(&self) -> Whiteboard<'_> {
+        Whiteboard::of(&self.timeline)
     }
 
     /// The metrics of the run.
@@ -256,6 +266,11 @@ impl Simulation {
         SeekResult { at_us: self.timeline.playhead().at.0, stop }
     }
 
+    /// Plays the rest of the move that the playhead is in.
+    pub fn finish_move(&mut self) {
+        self.timeline.finish_move();
+    }
+
     /// Moves the playhead all the way to the target, however long that takes. A violation on the
     /// way does not stop it.
     pub fn seek_through_violations(&mut self, target: Seek) {
@@ -348,8 +363,9 @@ impl Simulation {
     pub fn what_if(&mut self, text: &str) -> Result<(), Refused> {
         let first = self.interventions_made();
         let restarted = self.run_commands(text, self.meaning)?;
-        for join in restarted.iter().filter_map(|node| self.join_command(node)).collect::<Vec<_>>()
-        {
+        // On the whiteboard, joining is a move of its own.
+        let rejoining = restarted.iter().filter(|_| !self.is_on_whiteboard());
+        for join in rejoining.filter_map(|node| self.join_command(node)).collect::<Vec<_>>() {
             self.run_commands(&join, self.meaning)?;
         }
         self.group_interventions(first);
@@ -456,15 +472,18 @@ impl Simulation {
     fn run_commands(&mut self, text: &str, meaning: Meaning) -> Result<NodeSet, Refused> {
         self.require_playable()?;
         let mut restarted = NodeSet::default();
-        let playhead = self.timeline.playhead();
-        for command in Command::read_all(&playhead.run, playhead.at, text)? {
+        self.timeline.finish_move();
+        let at = self.timeline.time_of_command();
+        for command in Command::read_all(&self.timeline.playhead().run, at, text)? {
+            self.timeline.prepare_for_command();
+            let choice = command.parsed.choice();
             let suspends = match meaning {
-                Meaning::WhatIf => self.script().is_suspended_by(&command.choice),
+                Meaning::WhatIf => self.script().is_suspended_by(choice),
                 Meaning::Free => false,
                 Meaning::Script => !self.script().expects_intervention(),
             };
             let suspension = suspends.then(|| self.suspension_here());
-            if let Choice::Fault(fault) = &command.choice
+            if let Some(Choice::Fault(fault)) = choice
                 && let Fault::Restart(node) = **fault
             {
                 restarted.insert(node);

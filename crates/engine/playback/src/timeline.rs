@@ -15,6 +15,7 @@ pub(crate) mod event_buffer;
 pub(crate) mod evidence;
 pub(crate) mod headlines;
 mod history;
+pub(crate) mod moves;
 mod overview;
 pub(crate) mod playhead;
 mod seek;
@@ -242,9 +243,12 @@ impl Timeline {
         let until = until.min(World::<Cluster>::TIME_MAX);
         while budget.take_step() {
             let Some(advance) = self.advance(until, granularity) else {
-                self.move_playhead(self.playhead.at.max(until));
-                self.history.sample_at_tip(&self.playhead, Micros(self.playhead.at.0 + 1));
                 let is_finished = self.playhead.run.is_finished(&self.script);
+                // On the whiteboard, only moves take time.
+                if !is_finished || !self.playhead.world().is_whiteboard() {
+                    self.move_playhead(self.playhead.at.max(until));
+                }
+                self.history.sample_at_tip(&self.playhead, Micros(self.playhead.at.0 + 1));
                 return if is_finished { StopReason::Idle } else { StopReason::TimedOut };
             };
             self.move_playhead(advance.at());
@@ -258,6 +262,25 @@ impl Timeline {
             }
         }
         StopReason::StepLimit
+    }
+
+    /// The move or command of the whiteboard that the playhead is in, or follows.
+    pub(crate) fn current_move(&self) -> Option<&moves::MadeMove> {
+        self.history
+            .moves
+            .at(self.playhead.steps())
+            .filter(|_| self.playhead.world().is_whiteboard())
+    }
+
+    /// Plays the rest of the move that the playhead is in, and shows the captions that follow it.
+    pub(crate) fn finish_move(&mut self) {
+        if self.playhead.run.open_move().is_none() {
+            return;
+        }
+        while self.playhead.run.open_move().is_some() {
+            self.step_forward();
+        }
+        self.arrive();
     }
 
     /// Shows the captions and questions that are due at the playhead, as on arriving there.
@@ -321,6 +344,9 @@ impl Timeline {
             self.history.samples.sample_until(step.at, counts);
             self.history.push(run, events, mark);
             self.history.requests.record(run, &step.choice, events);
+            if run.world().is_whiteboard() {
+                self.history.moves.record(run, step, interventions_before);
+            }
         }
         counts.observe(run, step, events, mark);
         if is_new {

@@ -94,6 +94,13 @@ impl SavedRun {
         sim::Setup { network: self.network, fsync: self.fsync, seed: self.seed }
     }
 
+    /// Whether it may come to the whiteboard, or is there for want of a clock and a script.
+    pub fn may_use_whiteboard(&self) -> bool {
+        let entered = self.interventions.iter().map(|intervention| intervention.command.as_str());
+        self.clock == ClockMode::Stopped && self.script.is_empty()
+            || self.script.iter().map(Action::command).chain(entered).any(may_use_whiteboard)
+    }
+
     /// Marks every action as generated, except the scripted stops at these times.
     pub fn mark_generated(&mut self, written_us: &[u64]) {
         for action in &mut self.script {
@@ -153,6 +160,30 @@ pub fn is_link(text: &str) -> bool {
     !has_system_field(text) && (is_address || link::contains_link(text))
 }
 
+/// Whether a command in this text looks like a move. Only its system knows whether the words are
+/// data instead.
+pub fn may_be_move(text: &str) -> bool {
+    let lower = text.to_ascii_lowercase();
+    // A quote after these words shows that they are data.
+    let is_ending = |(at, _)| !lower[at..].split(normalize::LINE_BREAK).take(1).any(has_quote);
+    has_verb(text, &["send", "wait"]) || lower.match_indices(" heard by").any(is_ending)
+}
+
+/// Whether a command in this text may be a move, or goes to the whiteboard.
+pub fn may_use_whiteboard(text: &str) -> bool {
+    may_be_move(text) || has_verb(text, &["whiteboard"])
+}
+
+fn has_quote(text: &str) -> bool {
+    text.contains(['"', '\'', '”', '’'])
+}
+
+fn has_verb(text: &str, verbs: &[&str]) -> bool {
+    let commands = text.split([';', '\n', normalize::LINE_BREAK]);
+    let mut first_words = commands.filter_map(|command| command.split_whitespace().next());
+    first_words.any(|word| verbs.iter().any(|verb| word.eq_ignore_ascii_case(verb)))
+}
+
 /// The key of the setting that names the injected bug.
 pub const BUG_KEY: &str = "bug";
 
@@ -208,7 +239,7 @@ pub struct Setting {
 pub enum ClockMode {
     /// Timers expire, messages arrive and syncs complete when they are due.
     Running,
-    /// Only the listed choices happen: "Schedule by hand".
+    /// Only the listed choices happen, as in a counterexample of the model checker.
     Stopped,
 }
 

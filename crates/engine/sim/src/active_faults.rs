@@ -38,6 +38,8 @@ pub struct ActiveFaults {
     pub disk_stalls: SortedMap<NodeId, Delay>,
     /// See [`Fault::StopClock`].
     pub is_clock_stopped: bool,
+    /// See [`Fault::Whiteboard`]. The clock is then stopped too.
+    pub is_whiteboard: bool,
 }
 
 impl ActiveFaults {
@@ -175,7 +177,10 @@ impl ActiveFaults {
             Fault::Fsync(node, delay) => set(&mut self.slow_disks, *node, *delay),
             Fault::DiskStall(node, delay) => set(&mut self.disk_stalls, *node, *delay),
             Fault::StopClock => self.is_clock_stopped = true,
-            Fault::RunClock => self.is_clock_stopped = false,
+            Fault::Whiteboard => (self.is_clock_stopped, self.is_whiteboard) = (true, true),
+            Fault::RunClock | Fault::Live => {
+                (self.is_clock_stopped, self.is_whiteboard) = (false, false);
+            }
             _ => unreachable!("the world passes only faults of links, speed and reliability"),
         }
     }

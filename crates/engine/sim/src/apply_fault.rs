@@ -62,10 +62,7 @@ impl<S: System> World<S> {
             }
             Fault::Loss(permille) => self.setup.network.loss_permille = *permille,
             Fault::Delay(None, delay) => self.setup.network.delay = *delay,
-            Fault::Drop(id) => {
-                self.packets.remove(*id);
-                events.push(Event::Lost { packet: *id, reason: LossReason::Dropped });
-            }
+            Fault::Drop(id) => self.drop_packet(*id, events),
             Fault::Duplicate(id) => self.duplicate(*id, events),
             Fault::Replay(id, after) => self.replay(*id, *after, events),
             Fault::Swap(one, other) => self.swap(*one, *other),
@@ -85,9 +82,11 @@ impl<S: System> World<S> {
                 }
             }
             Fault::DiskStall(node, _) => self.set_disk_stall(fault, *node),
+            Fault::Live => self.go_live(events),
             Fault::Partition(_)
             | Fault::StopClock
             | Fault::RunClock
+            | Fault::Whiteboard
             | Fault::EndPartition
             | Fault::Bridge(_)
             | Fault::EndBridge
@@ -111,6 +110,36 @@ impl<S: System> World<S> {
             }
         }
         FollowUp::Done
+    }
+
+    fn drop_packet(&mut self, packet: PacketId, events: &mut Vec<Event<S::Node>>) {
+        self.packets.remove(packet);
+        events.push(Event::Lost { packet, reason: LossReason::Dropped });
+    }
+
+    /// See [`Fault::Live`]. The messages of a stream still arrive, because a loss would break it.
+    fn go_live(&mut self, events: &mut Vec<Event<S::Node>>) {
+        self.active_faults.apply(&Fault::Live, self.now);
+        self.has_gone_live = true;
+        let mut late = Vec::new();
+        for (id, _) in self.packets.iter() {
+            if !self.is_stream(id.from(), id.to()) {
+                late.push(id);
+            }
+        }
+        late.into_iter().for_each(|id| self.drop_packet(id, events));
+        // These timers have run all along, and a new start would prolong a lease.
+        if S::keeps_time_in_moves(&self.config) {
+            return;
+        }
+        let now = self.now;
+        for node in self.hosts.ids() {
+            for armed in &mut self.hosts[node].timers {
+                armed.due = Micros(now.0 + armed.due.0.saturating_sub(armed.set_at.0));
+                armed.set_at = now;
+                self.queue.push(armed.due, Scheduled::Expire(node, armed.generation));
+            }
+        }
     }
 
     /// Stops a process, and loses the writes that no fsync has made durable.

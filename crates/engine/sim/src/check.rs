@@ -91,7 +91,8 @@ impl<S: System> World<S> {
                 self.check_nodes(groups.iter().flat_map(|group| group.iter()))?;
                 if groups.len() > Fault::GROUPS_MAX { Err(StepError::OutOfRange) } else { Ok(()) }
             }
-            Fault::StopClock => Ok(()),
+            Fault::StopClock | Fault::Live => Ok(()),
+            Fault::Whiteboard => require!(self.hosts.iter().all(|host| 0 < host.boots), NotStarted),
             Fault::RunClock => require!(self.active_faults.is_clock_stopped, ClockNotStopped),
             Fault::EndPartition => {
                 require!(!self.active_faults.partition.is_empty(), NothingToHeal)

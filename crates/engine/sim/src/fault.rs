@@ -91,6 +91,12 @@ pub enum Fault {
     StopClock,
     /// Everything happens when it is due again, and at once if it is overdue.
     RunClock,
+    /// Stops the clock for *moves*, each of which is one thing that a node does and the nodes that
+    /// hear it. The messages that nobody has heard are *late*.
+    Whiteboard,
+    /// Starts a stopped clock as if it had never stopped: late datagrams are lost, and timers that
+    /// have stood still start again.
+    Live,
     /// This message is lost.
     Drop(PacketId),
     /// This message arrives twice.
@@ -133,8 +139,14 @@ impl Fault {
                 | Self::Fsync(_, None)
                 | Self::DiskStall(_, None)
                 | Self::RunClock
+                | Self::Live
                 | Self::Release(_)
         )
+    }
+
+    /// Whether this only changes who chooses the steps, and so is no event of the cluster.
+    pub const fn is_change_of_mode(&self) -> bool {
+        matches!(self, Self::Whiteboard | Self::Live)
     }
 
     /// The largest factor of [`Fault::Slow`].

@@ -20,7 +20,7 @@ use rpds::RedBlackTreeSet;
 
 use crate::event_queue::Scheduled;
 use crate::fault::Fault;
-use crate::packet::{PacketId, PacketState};
+use crate::packet::{Packet, PacketId, PacketState};
 use crate::random::{Purpose, draw};
 use crate::shared_queue::SharedQueue;
 use crate::system::{Event, Link, LossReason, System};
@@ -77,7 +77,10 @@ impl<S: System> World<S> {
     /// Whether the message is the next of its stream. A datagram always is.
     pub(crate) fn is_next_in_stream(&self, id: PacketId) -> bool {
         let queue = self.streams.queues.get(&(id.from(), id.to()));
+        let may_pass =
+            |packet: &Packet<_>| S::is_session_heartbeat(&self.config, id, &packet.message);
         queue.and_then(SharedQueue::front).is_none_or(|first| *first == id)
+            || self.active_faults.is_whiteboard && self.packets.get(id).is_some_and(may_pass)
     }
 
     /// Registers a message that is sent on a stream. Returns false if it is lost, because the
@@ -241,7 +244,7 @@ impl<S: System> World<S> {
     }
 
     /// When this endpoint will detect that its stream is broken.
-    pub(crate) fn disconnect_due(&self, endpoint: NodeId, peer: NodeId) -> Option<Micros> {
+    pub fn disconnect_due(&self, endpoint: NodeId, peer: NodeId) -> Option<Micros> {
         self.streams.pending_disconnects.get(&(endpoint, peer)).copied()
     }
 

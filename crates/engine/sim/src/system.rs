@@ -59,6 +59,20 @@ pub trait System: Clone + Debug + 'static {
         Link::Datagram
     }
 
+    /// Whether timers expire while a move plays on the [whiteboard](Fault::Whiteboard).
+    fn keeps_time_in_moves(_config: &Self::Config) -> bool {
+        false
+    }
+    /// Whether a message only keeps a session alive. A library sends those from a thread of its own,
+    /// so on the whiteboard one passes a request or a notification that waits for its move.
+    fn is_session_heartbeat(
+        _config: &Self::Config,
+        _id: PacketId,
+        _message: &<Self::Node as Process>::Message,
+    ) -> bool {
+        false
+    }
+
     /// Hashes the state that the model checker compares: everything except counters and times that
     /// do not affect behaviour.
     fn hash_state(node: &Self::Node, hasher: &mut impl Hasher) {

@@ -56,6 +56,7 @@ pub struct World<S: System> {
     /// Whether `active_faults` is empty. It is cached so that most steps skip the individual
     /// checks.
     pub(crate) fault_free: bool,
+    pub(crate) has_gone_live: bool,
     pub(crate) queue: EventQueue,
     pub(crate) streams: Streams,
     /// Messages that a clog holds back, in the order in which they arrived.
@@ -100,6 +101,7 @@ impl<S: System> World<S> {
             sent: vec![0; count * count],
             active_faults: ActiveFaults::default(),
             fault_free: true,
+            has_gone_live: false,
             queue,
             streams: Streams::default(),
             clogged: SharedQueue::default(),
@@ -163,6 +165,16 @@ impl<S: System> World<S> {
         &self.active_faults
     }
 
+    /// Whether the run is on the [whiteboard](crate::Fault::Whiteboard).
+    pub const fn is_whiteboard(&self) -> bool {
+        self.active_faults.is_whiteboard
+    }
+
+    /// Whether [`crate::Fault::Live`] has started the clock, even if the run began with it stopped.
+    pub const fn has_gone_live(&self) -> bool {
+        self.has_gone_live
+    }
+
     /// The configuration of the system.
     pub fn config(&self) -> &S::Config {
         &self.config
@@ -224,6 +236,11 @@ impl<S: System> World<S> {
         self.packets.get(id)
     }
 
+    /// Whether nothing was sent on the link of this message after it.
+    pub fn is_last_on_link(&self, id: PacketId) -> bool {
+        self.sent[usize::from(id.from().0) * self.hosts.len() + usize::from(id.to().0)] == id.nth()
+    }
+
     /// Whether the message that will get this ID still waits for its sender's disk.
     pub fn is_awaiting_sync(&self, id: PacketId) -> bool {
         let Some(sender) = self.host(id.from()) else { return false };
@@ -264,6 +281,7 @@ impl<S: System> Clone for World<S> {
             sent: self.sent.clone(),
             active_faults: self.active_faults.clone(),
             fault_free: self.fault_free,
+            has_gone_live: self.has_gone_live,
             queue: self.queue.clone(),
             streams: self.streams.clone(),
             clogged: self.clogged.clone(),
@@ -279,8 +297,8 @@ impl<S: System> Clone for World<S> {
         #[rustfmt::skip]
         let Self {
             config, has_streams, setup, now, nth, steps, digest, hosts, packets, sent,
-            active_faults, fault_free, queue, streams, clogged, held, last_delivery, last_drop,
-            reads: _,
+            active_faults, fault_free, has_gone_live, queue, streams, clogged, held, last_delivery,
+            last_drop, reads: _,
         } = from;
         self.config.clone_from(config);
         if self.has_streams || *has_streams {
@@ -296,6 +314,7 @@ impl<S: System> Clone for World<S> {
             self.active_faults.clone_from(active_faults);
         }
         self.fault_free = *fault_free;
+        self.has_gone_live = *has_gone_live;
         self.queue.clone_from(queue);
         self.clogged.clone_from(clogged);
         self.held.clone_from(held);

@@ -4,17 +4,18 @@ use std::any::Any;
 use std::hash::Hasher;
 use std::rc::Rc;
 
-use protocol::{NodeId, NodeSet};
+use protocol::{Micros, NodeId, NodeSet};
 use run_format::SavedRun;
-use sim::{Choice, Event, Link, Step, System, World};
+use sim::{Choice, Event, Link, PacketId, Step, System, World};
 use verify::linearizability::{HasHistory, HistoryEvent, Model};
-use verify::{ActionError, ChangeSet, Monitor, SystemUnderTest};
+use verify::{ActionError, ChangeSet, Monitor, Move, Run, SystemUnderTest};
 use view_model::SourceLine;
 
 use super::value::Encoded;
 use crate::{
     AnyState, Condition, Disk, GivenState, LeaderElection, Message, Node, Note, ParsedCommand,
     Roster, RoundEvent, Rounds, SettingError, Settings, SystemRef, condition_warning, roles,
+    whiteboard,
 };
 
 /// A cluster of any system.
@@ -169,6 +170,15 @@ impl System for Cluster {
         config.system.link(config, from, to)
     }
 
+    fn keeps_time_in_moves(config: &Config) -> bool {
+        config.system.spec().whiteboard.is_timed
+    }
+
+    fn is_session_heartbeat(config: &Config, id: PacketId, message: &Message) -> bool {
+        let has_client = config.roster.is_client(id.from()) || config.roster.is_client(id.to());
+        has_client && Self::kind(message) == "heartbeat"
+    }
+
     fn hash_state(node: &Node, hasher: &mut impl Hasher) {
         node.system.hash_node(node, hasher);
     }
@@ -210,6 +220,18 @@ impl SystemUnderTest for Cluster {
 
     fn resolve(world: &World<Self>, command: &ParsedCommand) -> Result<Choice<Node>, ActionError> {
         command.resolve(world)
+    }
+
+    fn plan_move(
+        run: &Run<Self>,
+        at: Micros,
+        command: &ParsedCommand,
+    ) -> Option<Result<Move<Self>, ActionError>> {
+        let text = command.as_move(run.world())?;
+        Some(
+            whiteboard::plan_move(whiteboard::Position::of(run), at, text)
+                .map(|found| found.planned),
+        )
     }
 
     fn has_role(world: &World<Self>, role: &str) -> bool {

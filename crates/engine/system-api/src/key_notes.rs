@@ -85,20 +85,34 @@ fn worded(
     }
     // Most notes are none, so their fields are not completed.
     let table = system.spec().key_notes;
-    let mut data = system.note(world, node, note);
+    let data = system.note(world, node, note);
     let mut lines = table.lines_for(data.code, purpose);
     if lines.is_empty() {
         return None;
     }
-    data.context.push(("self", node.into()));
+    let data = completed(data, world, observed, node, note);
     let names = &|node| config.roster.display_name(node);
+    if config.settings.bug().is_some_and(|bug| system.spec().sentences.shows_bug(&data, bug, names))
+    {
+        lines.retain(|line| line.pattern.contains(" bug="));
+    }
+    render(&lines, &data, names)
+}
+
+/// The data of a note, with all that the sentence of a key note can use.
+pub(crate) fn completed(
+    mut data: NoteData,
+    world: &World<Cluster>,
+    observed: &Observed,
+    node: NodeId,
+    note: &Note,
+) -> NoteData {
+    let config = world.config();
+    data.context.push(("self", node.into()));
     if let Some(bug) = config.settings.bug() {
-        if system.spec().sentences.shows_bug(&data, bug, names) {
-            lines.retain(|line| line.pattern.contains(" bug="));
-        }
         data.context.push(("bug", bug.name.into()));
     }
-    data.context.extend(system.key_note_values(world, observed, node, note));
+    data.context.extend(config.system.key_note_values(world, observed, node, note));
     data.context.push(("restarted", world.host(node).is_some_and(|host| 1 < host.boots).into()));
     // A lecturer says "s1 and s2", where the event log has "s1, s2".
     for (_, value) in data.fields.iter_mut().chain(&mut data.context) {
@@ -106,7 +120,7 @@ fn worded(
             *value = config.roster.list(nodes).into();
         }
     }
-    render(&lines, &data, names)
+    data
 }
 
 fn listed_nodes(value: &Datum) -> Option<Vec<NodeId>> {

@@ -86,6 +86,7 @@ mod trace;
 mod unknown_nodes;
 mod value;
 mod waits;
+pub mod whiteboard;
 
 pub use adapter::{Protocol, TimerSpec};
 pub use any_state::AnyState;
@@ -111,7 +112,7 @@ pub use parsed_command::{ParsedCommand, plain_choice, requote};
 #[cfg(feature = "split")]
 pub use parts::without_waiting;
 pub use paste::{
-    Layout, PastedLine, QUEUED, Syntax, Token, is_dash, may_be_several, read_commands,
+    Layout, PastedLine, QUEUED, Syntax, Token, is_dash, is_move, may_be_several, read_commands,
 };
 pub use playground::{ClusterButton, Membership, Playground, Switch};
 #[cfg(debug_assertions)]

@@ -7,7 +7,7 @@ use run_format::normalize::LINE_BREAK;
 use sim::{Choice, Fault, World};
 use verify::{ActionError, Awaited};
 
-use crate::{Cluster, Node, named_message, paste, roles, script};
+use crate::{Cluster, Node, named_message, paste, roles, script, whiteboard};
 
 /// A command, ready to be applied at any moment of its run.
 #[derive(Clone, Debug)]
@@ -22,6 +22,13 @@ pub enum ParsedCommand {
         /// Whether a stored run may contain it although it turns out to be invalid.
         is_tolerated: bool,
     },
+    /// A move of the whiteboard, whose steps only the state decides.
+    Move {
+        /// The move as it was written.
+        text: String,
+        /// The command that a console reads in the same words, unless the run is on the whiteboard.
+        as_data: Option<Box<Self>>,
+    },
     /// It can never be applied.
     Refused(ActionError),
 }
@@ -34,7 +41,21 @@ impl ParsedCommand {
 
     /// Reads the text of one stored or typed command.
     pub(super) fn read(world: &World<Cluster>, text: &str) -> Self {
-        let parsed = paste::read_commands(world, text).and_then(|lines| match &lines[..] {
+        if !run_format::may_be_move(text) {
+            return Self::read_plain(world, text);
+        }
+        let as_data = paste::is_plain(world, text).then(|| Box::new(Self::read_plain(world, text)));
+        Self::Move { text: text.to_owned(), as_data }
+    }
+
+    /// Its text, if it is a move in this state.
+    pub(super) fn as_move(&self, world: &World<Cluster>) -> Option<&str> {
+        let Self::Move { text, as_data } = self else { return None };
+        (as_data.is_none() || world.is_whiteboard()).then_some(text)
+    }
+
+    fn read_plain(world: &World<Cluster>, text: &str) -> Self {
+        let parsed = paste::read_plain(world, text).and_then(|lines| match &lines[..] {
             [line] if depends_on_state(world, line) => Ok(Self::Deferred {
                 line: line.clone(),
                 is_tolerated: paste::may_be_stored(world, text),
@@ -63,6 +84,13 @@ impl ParsedCommand {
                 Err(error) if *is_tolerated => Err(tolerate(error)),
                 result => result,
             },
+            Self::Move { as_data: Some(command), .. } if !world.is_whiteboard() => {
+                command.resolve(world)
+            }
+            // All that its steps have in common is that they are on the whiteboard.
+            Self::Move { text, .. } => {
+                (whiteboard::engine()?.check)(world, text).map(|()| Fault::Whiteboard.into())
+            }
             Self::Refused(error) => Err(error.clone()),
         }
     }

@@ -17,14 +17,14 @@ mod syntax;
 mod typography;
 
 use run_format::normalize::{self, LINE_BREAK};
-use sim::World;
+use sim::{Choice, World};
 use verify::ActionError;
 
 use self::separators::Ending;
 pub use self::separators::may_be_several;
 pub use self::syntax::{Layout, PastedLine, QUEUED, Syntax, Token};
 pub use self::typography::is_dash;
-use super::{roles, script};
+use super::{roles, script, whiteboard};
 use crate::{Cluster, CommandLine, Config};
 
 /// Words that never begin a command, so a line that begins with one continues the line above.
@@ -32,6 +32,29 @@ const CONNECTIVES: [&str; 5] = ["to", "from", "over", "|", ">"];
 
 /// The commands in typed or pasted text, in order. There is at least one.
 pub fn read_commands(world: &World<Cluster>, text: &str) -> Result<Vec<String>, ActionError> {
+    if is_move(world, text) {
+        return (whiteboard::engine()?.split)(world, text);
+    }
+    read_plain(world, text)
+}
+
+/// Whether a text has a move. Words that a console can store are one only on the whiteboard, which
+/// no run of an earlier release has been on.
+pub fn is_move(world: &World<Cluster>, text: &str) -> bool {
+    run_format::may_be_move(text) && (world.is_whiteboard() || !is_plain(world, text))
+}
+
+/// Whether a text is one or more commands, without any move.
+pub(super) fn is_plain(world: &World<Cluster>, text: &str) -> bool {
+    let is_command = |line: &String| {
+        matches!(script::parse(world, line), Ok(Choice::Command(..)))
+            || !run_format::may_be_move(line) && parse_error(world, line).is_none()
+    };
+    read_plain(world, text).is_ok_and(|lines| lines.iter().all(is_command))
+}
+
+/// Like [`read_commands`], for a text without moves.
+pub(super) fn read_plain(world: &World<Cluster>, text: &str) -> Result<Vec<String>, ActionError> {
     if is_plain_request(world.config(), text) {
         debug_assert_eq!(read_pasted(world, text).ok(), Some(vec![text.to_owned()]));
         return Ok(vec![text.to_owned()]);
@@ -101,7 +124,7 @@ fn syntax(config: &Config) -> &'static Syntax {
 }
 
 /// Whether commands are free text, in which quotes matter.
-fn has_console(config: &Config) -> bool {
+pub(super) fn has_console(config: &Config) -> bool {
     config.system.spec().command_line.is_some_and(CommandLine::is_verbatim)
 }
 

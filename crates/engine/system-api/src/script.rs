@@ -8,7 +8,7 @@ use sim::{Bridge, Choice, Event, Fault, Step, World, fault_syntax};
 use verify::{ActionError, Awaited};
 use view_model::{MenuAction, MenuGroup};
 
-use super::{named_message, node_conditions, roles};
+use super::{named_message, node_conditions, paste, roles};
 use crate::{Button, Cluster, CommandLine, Config, LeaderElection, Node, plain_choice};
 
 /// Tests whether a condition holds after a step with these events.
@@ -159,7 +159,10 @@ fn parse_common(world: &World<Cluster>, text: &str) -> Result<Choice<Node>, Acti
 }
 
 /// The expiry of the node's timer that is due first, which need not have a name.
-fn first_expiry(world: &World<Cluster>, node: NodeId) -> Result<Choice<Node>, ActionError> {
+pub(super) fn first_expiry(
+    world: &World<Cluster>,
+    node: NodeId,
+) -> Result<Choice<Node>, ActionError> {
     let timers = world.host(node).into_iter().flat_map(|host| &host.timers);
     let Some(armed) = timers.min_by_key(|armed| (armed.due, armed.set_at)) else {
         let reason = format!("{} has set no timer", world.display_name(node));
@@ -222,6 +225,15 @@ pub(super) fn parse(world: &World<Cluster>, line: &str) -> Result<Choice<Node>, 
         return action.map(|(node, command)| Choice::Command(node, command));
     }
     parse_common(world, &line)
+}
+
+/// A normalised action with node names in place of its roles. The data of a console stays as it is.
+pub(super) fn without_roles(world: &World<Cluster>, line: &str) -> Result<String, ActionError> {
+    let (target, text) = first_word(line);
+    if paste::has_console(world.config()) && roles::is_target(world.config(), target) {
+        return Ok(format!("{} {text}", roles::resolve(world, target)?));
+    }
+    roles::resolve(world, line)
 }
 
 /// The first word, and the rest.

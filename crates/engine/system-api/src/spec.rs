@@ -3,6 +3,7 @@
 use scene::Shape;
 use view_model::{Counter, LaneTerms};
 
+use crate::whiteboard::Whiteboard;
 use crate::{
     CommandLine, Fuzzing, GivenState, KeyNotes, ModelChecking, NodeConditions, Playground,
     ProgramHooks, ReplicatedLog, RoleAlias, Rules, Sentences, SettingSpec,
@@ -38,6 +39,8 @@ pub struct Spec {
     pub metrics_prefix: &'static str,
     /// Its playground, if it has one.
     pub playground: Option<&'static Playground>,
+    /// Its moves.
+    pub whiteboard: &'static Whiteboard,
     /// How its runs start from given disks, if they can.
     pub given_state: Option<&'static GivenState>,
     /// How it reads the program of a run, if its servers run one.
@@ -92,6 +95,7 @@ impl Spec {
             rules: Rules(&[]),
             metrics_prefix: name,
             playground: None,
+            whiteboard: &Whiteboard::PLAIN,
             given_state: None,
             program: None,
             log: None,

@@ -8,6 +8,7 @@
 //! A longer run tends to have a longer script, so a step of the clock never searches the script.
 
 mod control;
+mod moves;
 mod suspension;
 
 use std::collections::BTreeSet;
@@ -17,6 +18,7 @@ use run_format::{ClockMode, SavedRun};
 use sim::{Choice, Event, Sentence, Step, World};
 
 use self::control::ControlRuns;
+pub use self::moves::{Flight, Move, MoveStory};
 use crate::change_set::ChangeSet;
 use crate::ignored::{Ignored, NodeSnapshot};
 use crate::monitor::{Monitor, Property, broken_assumption};
@@ -57,6 +59,7 @@ pub struct Run<S: SystemUnderTest> {
     is_held: bool,
     /// See [`Self::rescheduled`]. Empty before the suspension.
     rescheduled: Vec<Option<Micros>>,
+    last_move: Option<moves::Progress<S>>,
 }
 
 /// The result of advancing a run once.
@@ -142,6 +145,7 @@ struct TimedSearch {
 
 /// The source and the time of the next step.
 enum Next<S: SystemUnderTest> {
+    Move(Micros),
     Intervention(Micros),
     Suspension(Micros),
     Script(usize, Micros),
@@ -152,7 +156,10 @@ impl<S: SystemUnderTest> Next<S> {
     fn at(&self) -> Micros {
         match self {
             Self::Clock(step) => step.at,
-            Self::Intervention(at) | Self::Suspension(at) | Self::Script(_, at) => *at,
+            Self::Move(at)
+            | Self::Intervention(at)
+            | Self::Suspension(at)
+            | Self::Script(_, at) => *at,
         }
     }
 }
@@ -189,6 +196,7 @@ impl<S: SystemUnderTest> Run<S> {
             is_suspended: false,
             is_held: false,
             rescheduled: Vec::new(),
+            last_move: None,
         }
     }
 
@@ -295,6 +303,7 @@ impl<S: SystemUnderTest> Run<S> {
                     self.world.apply_due(&step, events);
                     Some(step)
                 }
+                Next::Move(_) => Some(self.continue_move(script, events)),
                 Next::Intervention(at) => self.take_intervention(script, at, events),
                 Next::Suspension(_) => {
                     self.suspend(script, script.suspension.as_ref()?);
@@ -325,6 +334,17 @@ impl<S: SystemUnderTest> Run<S> {
         self.idled = false;
         self.after_step(script, step.choice.node(), events);
         Ok(step)
+    }
+
+    /// Whether an action of the script is due before any time passes.
+    pub fn has_ready_action(&self) -> bool {
+        !self.ready.is_empty()
+    }
+
+    /// Whether nothing happens by itself.
+    pub fn is_clock_stopped(&self, script: &Script<S>) -> bool {
+        script.clock == ClockMode::Stopped && !self.world.has_gone_live()
+            || self.world.active_faults().is_clock_stopped
     }
 
     /// Whether nothing more is scripted or due, however late: the run is over.
@@ -374,8 +394,10 @@ impl<S: SystemUnderTest> Run<S> {
         if self.is_held {
             return None;
         }
-        let is_stopped =
-            script.clock == ClockMode::Stopped || self.world.active_faults().is_clock_stopped;
+        if let Some(step) = self.next_step_of_move() {
+            return (step.at <= until).then_some(Next::Move(step.at));
+        }
+        let is_stopped = self.is_clock_stopped(script);
         let clock = self.world.next_due();
         let clock = clock.filter(|step| !is_stopped || matches!(step.choice, Choice::Start(_)));
         let next = match (self.next_action(script), clock) {
@@ -491,11 +513,7 @@ impl<S: SystemUnderTest> Run<S> {
         let index = self.next_intervention;
         self.next_intervention += 1;
         let command = &script.interventions[index].command;
-        let result = S::resolve(&self.world, command).map_err(ActionError::into_reason);
-        let result = result.and_then(|choice| {
-            self.apply_scripted(Step { at, choice }, None, events)
-                .map_err(|error| error.to_string())
-        });
+        let result = self.begin(command, at, None, events).map_err(ActionError::into_reason);
         result.map_err(|reason| self.skipped.push(SkippedIntervention { index, reason })).ok()
     }
 
@@ -510,11 +528,10 @@ impl<S: SystemUnderTest> Run<S> {
             self.record_caption(script, index, at);
             return None;
         };
-        let result = S::resolve(&self.world, command).and_then(|choice| {
-            let result = self.apply_scripted(Step { at, choice }, Some(index), events);
-            result.map_err(|error| ActionError::Invalid(error.to_string()))
-        });
-        let (state, step) = match result {
+        let (state, step) = match self.begin(command, at, Some(index), events) {
+            Ok(step) if self.open_move().is_some() => {
+                (ActionState::Waiting("The move is under way".to_owned()), Some(step))
+            }
             Ok(step) => (ActionState::Done(at), Some(step)),
             Err(ActionError::NotYet { awaited, reason }) => {
                 self.waiting.insert(index, awaited);
@@ -523,13 +540,18 @@ impl<S: SystemUnderTest> Run<S> {
             Err(error) => (ActionState::Refused(error.into_reason()), None),
         };
         self.record_attempt(script, index, at, state);
-        if step.is_some() {
-            let pauses = script.actions[index].is_stop && !self.is_suspended;
-            self.scripted_stops.extend(pauses.then_some(index));
-        } else {
+        if step.is_none() {
             self.test_next_trigger(script, &[]);
+        } else if self.open_move().is_none() {
+            self.record_stop(script, index);
         }
         step
+    }
+
+    /// Counts an action whose command is done as a stop, if it is one.
+    fn record_stop(&mut self, script: &Script<S>, index: usize) {
+        let pauses = script.actions[index].is_stop && !self.is_suspended;
+        self.scripted_stops.extend(pauses.then_some(index));
     }
 
     /// Runs after each step: lets the monitors check it, wakes waiting actions, and tests the
@@ -571,7 +593,8 @@ impl<S: SystemUnderTest> Run<S> {
         while self.actions.get(self.first_open).is_some_and(|state| !state.is_open()) {
             self.first_open += 1;
         }
-        let first = self.first_open;
+        // What the next action waits for may happen in the middle of a move.
+        let first = self.first_open + usize::from(self.moving_action() == Some(self.first_open));
         if self.actions.get(first) != Some(&ActionState::Pending) {
             return;
         }

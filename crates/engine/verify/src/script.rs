@@ -11,6 +11,7 @@ use sim::{Choice, CommandOf, Event, Step, System, World};
 
 use crate::change_set::ChangeSet;
 use crate::monitor::Monitor;
+use crate::run::{Move, Run};
 use crate::wait::Awaited;
 
 /// A system whose runs can be scripted and checked.
@@ -49,6 +50,15 @@ pub trait SystemUnderTest: System {
         world: &World<Self>,
         command: &Self::ParsedCommand,
     ) -> Result<Choice<Self::Node>, ActionError>;
+    /// The steps of a command that is a move of the whiteboard, if it were made at this time. `None`
+    /// for any other command. [`Self::resolve`] only tells whether the text of a move is valid.
+    fn plan_move(
+        _: &Run<Self>,
+        _at: Micros,
+        _: &Self::ParsedCommand,
+    ) -> Option<Result<Move<Self>, ActionError>> {
+        None
+    }
     /// Reads and resolves a command that is needed only once.
     fn choice(world: &World<Self>, text: &str) -> Result<Choice<Self::Node>, ActionError> {
         Self::resolve(world, &Self::read_command(world, text))

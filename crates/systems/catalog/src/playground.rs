@@ -5,6 +5,7 @@ pub mod given;
 
 use playback::OpensAt;
 use run_format::{Action, BUG_KEY, SavedRun, Setting, Trigger};
+use system_api::whiteboard::Whiteboard;
 use system_api::{Playground, SystemEntry};
 use view_model::Bug;
 
@@ -15,6 +16,9 @@ use crate::{LISTINGS, Listing, decks, normalize_name, settings};
 /// candidates queue in the order of their names.
 const FIRST_COMMAND_US: u64 = 600_000;
 const COMMAND_GAP_US: u64 = 200_000;
+
+/// The command that goes to the whiteboard.
+const WHITEBOARD: &str = "whiteboard";
 
 /// The fragment that opens the playground of a system.
 pub fn link(system: &str) -> String {
@@ -158,7 +162,45 @@ pub fn restart(mut run: SavedRun) -> Result<SavedRun, String> {
             run.script.push(Action::new(trigger, &format!("{name} {command}"), ""));
         }
     }
-    let mut simulation = crate::open(&run)?;
-    decks::seek_time(&mut simulation, playground.ready_us);
+    saved_at(&run, playground.ready_us)
+}
+
+/// The same on the whiteboard, where nothing has happened yet but what the user cannot steer.
+pub fn restart_on_whiteboard(mut run: SavedRun) -> Result<SavedRun, String> {
+    let playground = playground_of(&run)?;
+    // Sessions are open by then. In the other systems, even the first election is a move.
+    let at_us = if whiteboard_of(&run)?.is_timed { playground.ready_us } else { 1 };
+    run.script = vec![Action::new(Trigger::At(at_us), WHITEBOARD, "")];
+    saved_at(&run, at_us)
+}
+
+/// The start of a run on the whiteboard, with the protocol as its paper has it. The settings that its
+/// bug needs stay, and so do the sizes that the user has chosen on the whiteboard of `earlier`.
+pub fn on_whiteboard(mut run: SavedRun, earlier: &SavedRun) -> Result<SavedRun, String> {
+    let given = run.clone();
+    let sizes = playground_of(&run)?.sizes;
+    let began_there = earlier.script.iter().any(|action| action.command() == WHITEBOARD);
+    for (key, value) in whiteboard_of(&run)?.settings {
+        if !began_there || sizes.iter().all(|(size, _)| size != key) {
+            crate::change_setting(&mut run, key, value)?;
+        }
+    }
+    copy_bug(&given, &mut run)?;
+    restart_on_whiteboard(run)
+}
+
+/// The run with which the whiteboard of a system begins.
+pub fn start_on_whiteboard(name: &str) -> Result<SavedRun, String> {
+    let run = with_defaults(name)?;
+    on_whiteboard(run.clone(), &run)
+}
+
+fn whiteboard_of(run: &SavedRun) -> Result<&'static Whiteboard, String> {
+    Ok(crate::require_system(&run.system)?.system.spec().whiteboard)
+}
+
+fn saved_at(run: &SavedRun, at_us: u64) -> Result<SavedRun, String> {
+    let mut simulation = crate::open(run)?;
+    decks::seek_time(&mut simulation, at_us);
     Ok(simulation.save(OpensAt::Playhead))
 }

@@ -65,7 +65,7 @@ fn covers_violated_invariants() {
         }
     }
     // Other terms that the page looks up on a click.
-    for headword in ["inbox", "unknown", "stale", "swap", "matchindex", "nextindex", "progress"] {
+    for headword in ["unknown", "stale", "swap", "matchindex", "nextindex", "progress"] {
         assert!(terms.iter().any(|term| term.starts_with(headword)), "{headword}");
     }
 }

@@ -49,5 +49,6 @@ mod tables;
 mod tasks;
 mod tree;
 mod what_if;
+mod whiteboard;
 mod why;
 mod with_rule;

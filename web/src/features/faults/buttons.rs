@@ -33,7 +33,7 @@ pub(crate) fn fault_buttons(
 }
 
 /// The buttons of those faults with these verbs that are possible.
-pub(super) fn possible_faults(
+pub(crate) fn possible_faults(
     actions: &[MenuAction],
     verbs: &[&str],
     lit: Option<&str>,

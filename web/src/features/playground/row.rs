@@ -10,7 +10,9 @@ use super::sizes::Size;
 use crate::base::ByAddress;
 use crate::pane::Pane;
 use crate::ports::events;
-use crate::ui::intent::{DialogAction, FaultAction, Intent, PlaygroundIntent};
+use crate::ui::intent::{
+    DialogAction, FaultAction, Intent, PlaygroundIntent, RunAction, action_info,
+};
 use crate::ui::widgets::{button, forward, on_action};
 
 /// The values of the two sliders.
@@ -24,7 +26,8 @@ pub(crate) struct RowProps {
     pub(crate) given_noun: Option<&'static str>,
     pub(crate) sizes: Vec<Size>,
     pub(crate) settings: ByAddress<Vec<SettingForm>>,
-    pub(crate) network: run_format::Network,
+    /// `None` on the whiteboard, where neither the network nor chaos decides anything.
+    pub(crate) network: Option<run_format::Network>,
     pub(crate) has_chaos: bool,
     /// Whether all of it is behind its button, and not only what finds no room.
     pub(crate) is_folded: bool,
@@ -37,14 +40,18 @@ pub(crate) fn Row(props: &RowProps) -> Html {
     let send = intent.reform(Intent::Playground);
     let setting = |key: &str| settings.iter().find(|form| form.key == key);
     let deployed = playground.deployment.and_then(setting).map(|form| form.value.as_str());
-    let switches = playground.switches.iter().map(|switch| {
-        let is_on = setting(switch.key).is_some_and(|form| form.value != "off");
-        let value = if is_on { "off" } else { switch.on };
-        let is_possible = switch.not_with.is_none() || switch.not_with != deployed;
-        let toggle = is_possible.then(|| PlaygroundIntent::Setting(switch.key, value.to_owned()));
-        let title = format!("{}. A change starts the run again", switch.help);
-        Switch { label: switch.label, title, is_on, toggle }.view(&send)
-    });
+    let switches =
+        playground.switches.iter().filter(|switch| network.is_some() || !switch.is_traffic()).map(
+            |switch| {
+                let is_on = setting(switch.key).is_some_and(|form| form.value != "off");
+                let value = if is_on { "off" } else { switch.on };
+                let is_possible = switch.not_with.is_none() || switch.not_with != deployed;
+                let toggle =
+                    is_possible.then(|| PlaygroundIntent::Setting(switch.key, value.to_owned()));
+                let title = format!("{}. A change starts the run again", switch.help);
+                Switch { label: switch.label, title, is_on, toggle }.view(&send)
+            },
+        );
     let deployment = playground.deployment.and_then(|key| Some(choice(key, setting(key)?, &send)));
     html! {
         <div class="cluster-row" role="group" aria-label="The whole cluster">
@@ -53,7 +60,7 @@ pub(crate) fn Row(props: &RowProps) -> Html {
             <div id="cluster-settings" class="cluster-settings" popover="auto">
                 { deployment }
                 { for sizes.iter().map(|size| stepper(size, &send)) }
-                { sliders(*network, intent) }
+                if let Some(network) = network { { sliders(*network, intent) } }
                 { for switches }
                 if let Some(noun) = props.given_noun {
                     <button
@@ -69,6 +76,28 @@ pub(crate) fn Row(props: &RowProps) -> Html {
                 if *is_folded { { run_buttons(props, &send) } }
             </div>
             if !is_folded { { run_buttons(props, &send) } }
+        </div>
+    }
+}
+
+/// Live and Whiteboard, of which one is pressed.
+pub(crate) fn mode_switch(pane: &Pane, intent: &Callback<Intent>) -> Html {
+    let is_on_whiteboard = pane.run.simulation.is_on_whiteboard();
+    let modes = [
+        ("mode-live", "Live", !is_on_whiteboard),
+        ("mode-whiteboard", "Whiteboard", is_on_whiteboard),
+    ];
+    let buttons = modes.map(|(id, label, is_current)| {
+        let onclick = forward(intent, move |_| (!is_current).then(|| Intent::of(RunAction::Whiteboard)));
+        html! {
+            <button type="button" {id} class="button" aria-pressed={is_current.to_string()} {onclick}>
+                { label }
+            </button>
+        }
+    });
+    html! {
+        <div class="modes" role="group" aria-label="Who decides what happens next" title={action_info(RunAction::Whiteboard).title()}>
+            { for buttons }
         </div>
     }
 }
@@ -155,7 +184,7 @@ fn run_buttons(props: &RowProps, send: &Callback<PlaygroundIntent>) -> Html {
     let start_over = send.reform(|_| PlaygroundIntent::StartOver);
     html! {
         <>
-            { chaos.view(send) }
+            if props.network.is_some() { { chaos.view(send) } }
             { button(FaultAction::Undo, "", &props.intent) }
             <button type="button" id="start-over" class="button" onclick={start_over}>
                 { "Start over" }

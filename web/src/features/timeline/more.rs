@@ -21,7 +21,7 @@ pub(super) fn more(footer: &FooterProps) -> Html {
         Action::Playback(PlaybackAction::PreviousKeyEvent),
         Action::Playback(PlaybackAction::NextKeyEvent),
         Action::Dialog(DialogAction::PlayUntil),
-        Action::Run(RunAction::ManualScheduling),
+        Action::Run(RunAction::Whiteboard),
     ];
     let pauses = intent.reform(|_| Intent::of(PageAction::WaitAtStops));
     html! {

@@ -32,7 +32,7 @@ pub(crate) fn PlaybackOptions(props: &PlaybackOptionsProps) -> Html {
     never_empty(html! {
         <>
             if props.is_manual {
-                <p>{ "The clock is stopped: you choose every event." }</p>
+                <p>{ "The clock is stopped, so nothing happens by itself. Y starts it." }</p>
             } else {
                 <p class="button-row">
                     { for TARGETS.iter().filter(|(target, _)| {

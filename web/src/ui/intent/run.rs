@@ -6,7 +6,8 @@ use view_model::Bug;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum RunAction {
     NextSlide,
-    ManualScheduling,
+    /// Goes to the whiteboard, or from there to the running clock.
+    Whiteboard,
     BackToScript,
     Restart,
     StartAgain,

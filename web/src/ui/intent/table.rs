@@ -117,7 +117,7 @@ table! {
     Question(QuestionAction::CheckTask) => row("check-task", "Check", "Run to the end without further changes, and see whether the task is solved", &[]).in_section(HelpSection::Playback),
     Question(QuestionAction::RetryTask) => row("retry-task", "Try again", "Undo your changes and return to the start of the task", &[]).in_section(HelpSection::Playback),
     Dialog(DialogAction::PlayUntil) => row("until", "Play until…", "Play until a chosen event", &[key("u")]).in_section(HelpSection::Playback),
-    Run(RunAction::ManualScheduling) => row("network", "Schedule manually", "Restart with the clock stopped and choose each event, or start the clock again", &[key("y")]).in_section(HelpSection::Playback),
+    Run(RunAction::Whiteboard) => row("whiteboard", "Whiteboard", "Stop the clock and steer the run by moves, or let the clock run again", &[key("y")]).in_section(HelpSection::Playback),
     Fault(FaultAction::Crash) => row("crash", "Crash", "Crash or restart the selected node, or the leader", &[key("x"), key("F8")]).in_section(HelpSection::Faults),
     Fault(FaultAction::Isolate) => row("cut", "Isolate", "Isolate the selected node, or reconnect it", &[key("p")]).in_section(HelpSection::Faults),
     Dialog(DialogAction::Partition) => row("partition", "Partition…", "Choose the nodes to cut off from the rest", &[shift("x")]).in_section(HelpSection::Faults),

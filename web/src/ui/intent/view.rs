@@ -121,8 +121,6 @@ pub(crate) enum Tab {
     Events,
     /// The state of the selection.
     Inspect,
-    /// The events that can happen next, if the clock is stopped.
-    Inbox,
     /// All faults that can be applied.
     Faults,
     /// The quorums, and the contents of each server.

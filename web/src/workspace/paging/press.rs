@@ -18,7 +18,12 @@ impl Workspace {
             && self.stops().open_task().is_none();
         let turns_card = self.is_card() && matches!(action, PlayPause | StepForward);
         let has_only_experiments = self.playground().is_some() && !self.stops().exist();
-        if has_only_experiments && action == NextStop {
+        let has_only_moves = has_only_experiments && self.takes_moves();
+        if has_only_moves && matches!(action, NextStop | StepForward) {
+            self.play_next_move();
+        } else if has_only_moves && matches!(action, PreviousStop | StepBack) {
+            self.go_to_previous_move(fx);
+        } else if has_only_experiments && action == NextStop {
             remote_of_playground().expect("a playground has needed the controls")(self, fx);
         } else if has_only_experiments && action == PreviousStop {
             self.session.seek(Seek::PreviousNotable, fx);

@@ -2,24 +2,36 @@
 
 use protocol::Micros;
 use run_format::check::{ACTIONS_MAX, validate_intervention};
-use sim::{Choice, Step, World};
-use system_api::{Cluster, Node, command_text, plain_choice, read_commands};
+use sim::{Step, World};
+use system_api::whiteboard::{PlannedMove, Position, plan_move};
+use system_api::{
+    Cluster, Node, ParsedCommand, command_text, is_move, plain_choice, read_commands,
+};
 use verify::{ActionError, Run, SystemUnderTest};
 
 use crate::input::error::Refused;
 
+/// The time between two commands on the whiteboard. Each has an instant of its own, with room for a
+/// stop between them, so a run becomes a slide as any other does.
+const GAP_US: u64 = 10;
+
+/// The time of a command that is entered while the playhead is at this time.
+pub(crate) fn next_time(world: &World<Cluster>, at: Micros) -> Micros {
+    if world.is_whiteboard() { at.max(Micros(world.now().0 + GAP_US)) } else { at }
+}
+
 /// A command of the user that is possible at the playhead.
 pub(crate) struct Command {
-    pub(crate) choice: Choice<Node>,
+    pub(crate) parsed: ParsedCommand,
     /// The text that links and files hold, with node names in place of roles.
     pub(crate) text: String,
 }
 
 impl Command {
-    /// The commands in a text, if all of them are possible one after the other at this time.
+    /// The commands in a text, if all of them are possible one after the other from this time on.
     pub(crate) fn read_all(
         run: &Run<Cluster>,
-        at: Micros,
+        mut at: Micros,
         text: &str,
     ) -> Result<Vec<Self>, Refused> {
         let lines = read_commands(run.world(), text).map_err(|it| Refused(it.into_reason()))?;
@@ -28,29 +40,52 @@ impl Command {
             return Err(Refused(reason.to_owned()));
         }
         if let [line] = &lines[..] {
-            return Ok(vec![Self::read(run.world(), at, line).map_err(Refused)?]);
+            let (command, _) = Self::read(Position::of(run), at, line).map_err(Refused)?;
+            return Ok(vec![command]);
         }
         // Each command changes what the next one means, so they are tried on a copy.
         let mut world = run.world().clone();
         let mut try_line = |line| -> Result<Self, String> {
-            let command = Self::read(&world, at, line)?;
-            let step = Step { at, choice: command.choice.clone() };
-            world.apply(&step, &mut Vec::new()).map_err(|error| error.to_string())?;
+            let position = Position { world: &world, observed: run.observed() };
+            let (command, steps) = Self::read(position, at, line)?;
+            for step in steps {
+                world.apply(&step, &mut Vec::new()).map_err(|error| error.to_string())?;
+            }
+            at = next_time(&world, world.now());
             Ok(command)
         };
         let refusal = |line, reason| Refused(format!("In “{line}”: {reason}"));
         lines.iter().map(|line| try_line(line).map_err(|reason| refusal(line, reason))).collect()
     }
 
-    /// Parses one plain command, if it is possible at this time and a link can hold it.
-    fn read(world: &World<Cluster>, at: Micros, line: &str) -> Result<Self, String> {
-        let choice = plain_choice(world, line).map_err(ActionError::into_reason)?;
-        world.check_at(at, &choice).map_err(|error| error.to_string())?;
-        let text = command_text(world.config(), &choice);
-        validate_intervention(&text).map_err(|error| format!("The command {error}"))?;
-        // The timeline plays the choice, and a link to the run plays the text.
-        debug_assert_eq!(Cluster::choice(world, &text).as_ref(), Ok(&choice), "{text}");
-        Ok(Self { choice, text })
+    /// Parses one plain command, if it is possible at this time and a link can hold it. Returns it
+    /// with its steps.
+    fn read(
+        position: Position<'_>,
+        at: Micros,
+        line: &str,
+    ) -> Result<(Self, Vec<Step<Node>>), String> {
+        let world = position.world;
+        let (command, steps) = if is_move(world, line) {
+            let PlannedMove { text, planned } =
+                plan_move(position, at, line).map_err(ActionError::into_reason)?;
+            let parsed = ParsedCommand::Move { text: text.clone(), as_data: None };
+            (Self { parsed, text }, planned.steps)
+        } else {
+            let choice = plain_choice(world, line).map_err(ActionError::into_reason)?;
+            world.check_at(at, &choice).map_err(|error| error.to_string())?;
+            let printed = command_text(world.config(), &choice);
+            // The user's quotes may be all that keeps some data from being read as a move.
+            let text = if is_move(world, &printed) { line.to_owned() } else { printed };
+            // The timeline plays the choice, and a link to the run plays the text.
+            debug_assert_eq!(Cluster::choice(world, &text).as_ref(), Ok(&choice), "{text}");
+            (
+                Self { parsed: ParsedCommand::Choice(choice.clone()), text },
+                vec![Step { at, choice }],
+            )
+        };
+        validate_intervention(&command.text).map_err(|error| format!("The command {error}"))?;
+        Ok((command, steps))
     }
 }
 

@@ -21,6 +21,7 @@ pub(crate) fn step_mark(
 pub(crate) fn action_mark(choice: &Choice<Node>) -> Option<MarkKind> {
     match choice {
         Choice::Command(..) => Some(MarkKind::Request),
+        Choice::Fault(fault) if fault.is_change_of_mode() => None,
         Choice::Fault(fault) if fault.is_repair() => Some(MarkKind::Healed),
         Choice::Fault(_) => Some(MarkKind::Fault),
         Choice::Start(_)

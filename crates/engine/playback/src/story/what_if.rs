@@ -214,6 +214,13 @@ impl Episode {
         let script = ScriptProgress::of(timeline);
         let departure = script.departure()?;
         let interventions = &timeline.script().interventions;
+        // Nothing follows by itself on the whiteboard, and each move tells its own result.
+        let mut entered = interventions[departure.first..].iter().map(|it| &it.saved.command);
+        if timeline.playhead().world().is_whiteboard()
+            || entered.any(|command| run_format::may_use_whiteboard(command))
+        {
+            return None;
+        }
         let at_us = |index: &usize| interventions[*index].saved.at_us;
         let is_read = |index: &usize| {
             interventions[*index].command.choice().is_some_and(|choice| script.is_read(choice))

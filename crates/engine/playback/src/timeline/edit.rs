@@ -4,14 +4,13 @@ use std::rc::Rc;
 
 use protocol::Micros;
 use run_format::{DisplayNames, Intervention, SavedPosition, Suspension};
-use system_api::ParsedCommand;
 use verify::ParsedIntervention;
 
 use super::branches::Branch;
 use super::history::History;
 use super::playhead::Playhead;
 use super::{Granularity, Timeline};
-use crate::input::command::Command;
+use crate::input::command::{self, Command};
 use crate::input::error::Refused;
 use crate::input::open;
 use crate::observe::replay::{Moment, Unobserved};
@@ -20,6 +19,19 @@ impl Timeline {
     /// The number of interventions, including those after the playhead.
     pub fn intervention_count(&self) -> usize {
         self.script().interventions.len()
+    }
+
+    /// Puts the playhead where a command of the user would be made.
+    pub(crate) fn prepare_for_command(&mut self) {
+        self.finish_move();
+        self.move_playhead(self.time_of_command());
+    }
+
+    /// The time of that command, once the open move has ended.
+    pub(crate) fn time_of_command(&self) -> Micros {
+        let Playhead { run, at, .. } = &self.playhead;
+        // The script would use any time that passed, and go before the user.
+        if run.has_ready_action() { *at } else { command::next_time(run.world(), *at) }
     }
 
     /// Runs a command at the playhead. If that is in the past, the rest is kept as a branch.
@@ -50,7 +62,7 @@ impl Timeline {
         script.interventions.truncate(done);
         script.interventions.push(ParsedIntervention {
             saved: Intervention { at_us, nth, command: command.text },
-            command: ParsedCommand::Choice(command.choice),
+            command: command.parsed,
         });
         self.digests.before_interventions.truncate(done);
         self.digests.before_interventions.push(Some(digest));

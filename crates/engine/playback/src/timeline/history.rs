@@ -10,6 +10,7 @@ use super::console_log::ConsoleLog;
 use super::discards::Discards;
 use super::evidence::EvidenceLog;
 use super::headlines::Headlines;
+use super::moves::MoveLog;
 use super::playhead::{Checkpoint, Playhead};
 use crate::observe::lanes::{LaneLog, LaneRecorder};
 use crate::observe::marks::encode;
@@ -31,6 +32,7 @@ pub(crate) struct History {
     pub(crate) evidence: EvidenceLog,
     pub(crate) lanes: LaneLog,
     pub(crate) requests: RequestLog,
+    pub(crate) moves: MoveLog,
     /// Only a free run has them.
     pub(crate) headlines: Option<Headlines>,
     /// The counters over time.
@@ -61,6 +63,7 @@ impl History {
             evidence: EvidenceLog::default(),
             lanes: LaneLog::default(),
             requests: RequestLog::default(),
+            moves: MoveLog::default(),
             headlines: None,
             samples: Recorder::default(),
             tip_counts: start.counts.clone(),
@@ -168,6 +171,7 @@ impl History {
         self.discards.truncate(steps);
         self.evidence.truncate(steps);
         self.requests.truncate(steps);
+        self.moves.truncate(steps);
         self.headlines.iter_mut().for_each(|headlines| headlines.truncate(steps));
         self.lanes.truncate(Moment { step: steps, at: tip });
         self.checkpoints.truncate(steps);

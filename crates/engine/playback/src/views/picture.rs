@@ -20,8 +20,13 @@ pub(crate) struct Picture<'a> {
 
 impl<'a> Picture<'a> {
     pub(crate) fn new(run: &'a Run<Cluster>, at: Micros, clock: ClockMode) -> Self {
-        let clock =
-            if run.world().active_faults().is_clock_stopped { ClockMode::Stopped } else { clock };
+        let clock = if run.world().active_faults().is_clock_stopped {
+            ClockMode::Stopped
+        } else if run.world().has_gone_live() {
+            ClockMode::Running
+        } else {
+            clock
+        };
         Self { run, world: run.world(), system: run.world().config().system, at, clock }
     }
 
@@ -64,7 +69,7 @@ impl<'a> Picture<'a> {
                 due_us: armed.due.0,
                 full_us: armed.longest.0,
             };
-            armed.timer.shows_countdown().then_some(arc)
+            (armed.timer.shows_countdown() && !world.is_whiteboard()).then_some(arc)
         });
         let status = self.system.status(world, node);
         let epoch = status.epoch.map(|epoch| epoch.to_string());

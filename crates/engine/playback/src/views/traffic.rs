@@ -17,6 +17,9 @@ const DROP_MARK_LATENCIES: u64 = 3;
 impl Picture<'_> {
     /// The messages to draw, and the counts of the others.
     pub(super) fn traffic(&self) -> (Vec<Packet>, Vec<Backlog>) {
+        if self.world.is_whiteboard() {
+            return (self.flights(), Vec::new());
+        }
         // With a stopped clock, the user chooses among the messages that wait.
         let queued_max = if self.clock == ClockMode::Stopped { usize::MAX } else { QUEUED_MAX };
         let (mut packets, mut backlogs) = (Vec::new(), Vec::new());
@@ -38,6 +41,22 @@ impl Picture<'_> {
             }
         }
         (packets, backlogs)
+    }
+
+    /// The messages of the move that plays. All others are late, and are not drawn.
+    fn flights(&self) -> Vec<Packet> {
+        let mut packets = Vec::new();
+        for flight in self.run.open_move().map_or(&[][..], |open| &open.flights) {
+            if let Some(packet) = self.world.packet(flight.id) {
+                let drawn = self.packet(flight.id, packet, Delivery::InFlight);
+                packets.push(Packet {
+                    sent_us: flight.departs.0,
+                    due_us: flight.arrives.0,
+                    ..drawn
+                });
+            }
+        }
+        packets
     }
 
     /// The place of a message that a fault has dropped a moment ago.

@@ -1,7 +1,7 @@
 //! What the page has to download for a link, a file or a deck, found without opening any run.
 
 use run_format::deck::{Content, Deck, Slide};
-use run_format::{Arrangement, ClockMode, SavedRun};
+use run_format::{Arrangement, SavedRun};
 
 use super::link::DeckSource;
 use super::{Link, LinkContent};
@@ -47,15 +47,30 @@ impl Link {
         }
     }
 
-    /// Whether the page needs its part `tools`, which has the retired slides and asks about a
-    /// doubtful state.
+    /// Whether the page needs its part `tools`, which has the whiteboard and the retired slides, and
+    /// asks about a doubtful state.
     pub fn needs_tools(&self) -> bool {
-        if let LinkContent::Deck(deck) = &self.content
-            && let Ok(DeckSource::BuiltIn(built_in)) = deck.source
-        {
-            return deck.place.slide_id().is_some_and(|id| built_in.has_retired(id));
+        match &self.content {
+            LinkContent::Runs(runs) => {
+                runs.first.may_use_whiteboard()
+                    || runs.second.iter().flatten().any(SavedRun::may_use_whiteboard)
+            }
+            LinkContent::Scenario(scenario) => {
+                scenario.runs().is_ok_and(|runs| runs.first.may_use_whiteboard())
+            }
+            LinkContent::Deck(deck) => {
+                let is_retired = |id| matches!(deck.source, Ok(DeckSource::BuiltIn(built_in)) if built_in.has_retired(id));
+                let has_file = !matches!(deck.source, Ok(DeckSource::BuiltIn(built_in)) if !built_in.has_loaded());
+                deck.place.slide_id().is_some_and(is_retired)
+                    || has_file && deck.unchecked().iter().any(uses_whiteboard)
+            }
+            LinkContent::Unreadable(text) => text.doubtful_state().is_some(),
+            LinkContent::StoredDeck(_)
+            | LinkContent::Exercise(_)
+            | LinkContent::ExerciseFile(_)
+            | LinkContent::Playground(..)
+            | LinkContent::TalkEditor => false,
         }
-        matches!(&self.content, LinkContent::Unreadable(text) if text.doubtful_state().is_some())
     }
 
     /// Whether the page needs its part `controls` to show this. Only a single run that follows its
@@ -83,13 +98,23 @@ impl Link {
     }
 }
 
-/// Whether a run has what-if mode, the workbench, the drawer with the inboxes, or a diagram.
+/// Whether a slide of a deck has a run of its own that may come to the whiteboard.
+fn uses_whiteboard(deck: &Deck) -> bool {
+    deck.slides.iter().any(|slide| match &slide.content {
+        Content::Run(runs) => {
+            std::iter::once(&runs.0).chain(&runs.1).any(SavedRun::may_use_whiteboard)
+        }
+        Content::Card(_) | Content::Scenario(_) => false,
+    })
+}
+
+/// Whether a run has what-if mode, the workbench, the whiteboard, or a diagram.
 fn run_needs_controls(run: &SavedRun) -> bool {
     let mut views = run.script.iter().filter_map(run_format::Action::view);
     !run.interventions.is_empty()
         || run.suspension.is_some()
         || run.program.is_some()
-        || run.clock == ClockMode::Stopped && run.script.is_empty()
+        || run.may_use_whiteboard()
         || views.any(|view| view != Arrangement::Cluster)
 }
 

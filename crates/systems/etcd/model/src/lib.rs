@@ -28,6 +28,7 @@ mod settings;
 mod system;
 mod tree;
 mod waits;
+mod whiteboard;
 
 pub use scenarios::{ENTRY, SCENARIOS, default_run};
 pub use system::Etcd;

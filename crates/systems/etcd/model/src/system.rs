@@ -58,6 +58,7 @@ pub(crate) const SPEC: Spec = Spec {
     key_notes: KeyNotes(&[include_str!("key_notes.txt"), raft_view::KEY_NOTES]),
     rules: Rules(&[include_str!("rules.txt"), raft_view::RULES]),
     playground: Some(&crate::playground::PLAYGROUND),
+    whiteboard: &crate::whiteboard::WHITEBOARD,
     log: Some(&Etcd),
     command_line: Some(&Etcd),
     fuzzing: system_api::fuzzing_hooks(&Etcd),

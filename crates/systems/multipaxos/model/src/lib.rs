@@ -23,6 +23,7 @@ mod system;
 mod tag;
 mod trace;
 mod waits;
+mod whiteboard;
 
 pub use scenarios::{ENTRY, SCENARIOS, default_run};
 pub use system::MultiPaxos;

@@ -84,6 +84,7 @@ pub(crate) const SPEC: Spec = Spec {
     key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
     rules: Rules(&[include_str!("rules.txt")]),
     playground: Some(&crate::playground::PLAYGROUND),
+    whiteboard: &crate::whiteboard::WHITEBOARD,
     log: Some(&MultiPaxos),
     command_line: Some(&MultiPaxos),
     fuzzing: system_api::fuzzing_hooks(&MultiPaxos),

@@ -70,6 +70,7 @@ pub(crate) const SPEC: Spec = Spec {
     key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
     rules: Rules(&[include_str!("rules.txt")]),
     playground: Some(&crate::playground::PLAYGROUND),
+    whiteboard: &crate::whiteboard::WHITEBOARD,
     given_state: Some(&crate::given::GIVEN),
     command_line: Some(&Paxos),
     fuzzing: system_api::fuzzing_hooks(&Paxos),

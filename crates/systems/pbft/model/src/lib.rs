@@ -28,6 +28,7 @@ mod status;
 mod system;
 mod trace;
 mod waits;
+mod whiteboard;
 
 pub use scenarios::{ENTRY, SCENARIOS, default_run};
 pub use service::Store;

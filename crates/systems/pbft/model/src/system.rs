@@ -105,6 +105,7 @@ pub(crate) const SPEC: Spec = Spec {
     key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
     rules: Rules(&[include_str!("rules.txt")]),
     playground: Some(&crate::playground::PLAYGROUND),
+    whiteboard: &crate::whiteboard::WHITEBOARD,
     log: Some(&Pbft),
     command_line: Some(&Pbft),
     fuzzing: system_api::fuzzing_hooks(&Pbft),

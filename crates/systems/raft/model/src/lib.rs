@@ -26,6 +26,7 @@ mod settings;
 pub mod stall;
 mod system;
 mod trace;
+mod whiteboard;
 
 pub use config::ClusterConfig;
 pub use fuzz::FUZZER;

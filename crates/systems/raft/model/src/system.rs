@@ -54,6 +54,7 @@ pub(crate) const SPEC: Spec = Spec {
     // etcd is the key-value store on Raft that most people operate.
     metrics_prefix: "etcd",
     playground: Some(&crate::playground::PLAYGROUND),
+    whiteboard: &crate::whiteboard::WHITEBOARD,
     given_state: Some(&crate::given::GIVEN),
     log: Some(&RaftKv),
     command_line: Some(&RaftKv),

@@ -28,6 +28,7 @@ mod syntax;
 mod system;
 mod tags;
 mod waits;
+mod whiteboard;
 
 pub use scenarios::{ENTRY, SCENARIOS, default_run};
 pub use system::Redis;

@@ -58,6 +58,7 @@ pub(crate) const SPEC: Spec = Spec {
     key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
     rules: Rules(&[include_str!("rules.txt")]),
     playground: Some(&crate::playground::PLAYGROUND),
+    whiteboard: &crate::whiteboard::WHITEBOARD,
     command_line: Some(&Redis),
     fuzzing: system_api::fuzzing_hooks(&Redis),
     model_checking: Some(&Redis),

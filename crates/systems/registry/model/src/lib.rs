@@ -27,6 +27,7 @@ mod staleness;
 mod status;
 mod system;
 mod waits;
+mod whiteboard;
 
 pub use scenarios::{ENTRY, SCENARIOS, default_run};
 pub use system::Registry;

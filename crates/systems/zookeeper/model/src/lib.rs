@@ -36,6 +36,7 @@ mod system;
 mod tags;
 mod trace;
 mod waits;
+mod whiteboard;
 
 pub use replay::REPLAY;
 pub use scenarios::{ENTRY, FUZZER, MODEL_CHECKER, SCENARIOS, default_run};

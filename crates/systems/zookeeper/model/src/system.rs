@@ -106,6 +106,7 @@ pub(crate) const SPEC: Spec = Spec {
     key_notes: KeyNotes(&[include_str!("key_notes.txt")]),
     rules: Rules(&[include_str!("rules.txt")]),
     playground: Some(&crate::playground::PLAYGROUND),
+    whiteboard: &crate::whiteboard::WHITEBOARD,
     log: Some(&ZooKeeper),
     command_line: Some(&ZooKeeper),
     fuzzing: system_api::fuzzing_hooks(&ZooKeeper),

@@ -13,6 +13,7 @@ pub(super) fn of_step(run: &Run<Cluster>, step: &Step<Node>, earlier: usize) -> 
     let world = run.world();
     let config = world.config();
     let is_fault = match &step.choice {
+        Choice::Fault(fault) if fault.is_change_of_mode() => return None,
         Choice::Fault(_) => true,
         // Only a command that makes a node Byzantine has a harmless substitute.
         Choice::Command(_, command) => config.harmless_command(command).is_some(),

@@ -10,6 +10,7 @@ use crate::input::control::Seek;
 use crate::input::error::OpenError;
 use crate::observe::request::RequestStatus;
 use crate::simulation::Simulation;
+use crate::timeline::moves::MoveKind;
 
 /// The times after a request at which its reply is looked for, in microseconds. After the last, a stop
 /// says what the client waits for.
@@ -44,6 +45,9 @@ pub(super) fn of_last_commands(
     {
         return Ok(None);
     }
+    if simulation.is_on_whiteboard() {
+        return Ok(Some(stop_of_move(&mut simulation).into_iter().collect()));
+    }
     while !simulation.plan_consequences(u32::MAX) {}
 
     let planned = simulation.consequences().stops().captions();
@@ -72,6 +76,15 @@ pub(super) fn of_last_commands(
         }
     }
     Ok(Some(stops))
+}
+
+/// The stop at the end of the move that has just begun. Going to the whiteboard needs none.
+fn stop_of_move(simulation: &mut Simulation) -> Option<Action> {
+    simulation.finish_move();
+    let made =
+        simulation.timeline().current_move().filter(|made| made.kind != MoveKind::Opening)?;
+    let Narration { headline, detail, .. } = &made.narration;
+    Some(generated_stop(made.last.at.0, &format!("{headline} {detail}")))
 }
 
 /// The stop of an outcome. A key note has had a stop of its own, so it is not quoted again.

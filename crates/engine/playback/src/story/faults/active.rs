@@ -25,7 +25,7 @@ impl Faults<'_> {
         let mut faults = self.host_faults();
         faults.extend(self.link_faults());
         faults.extend(self.delay_faults());
-        if self.active_faults().is_clock_stopped {
+        if self.active_faults().is_clock_stopped && !self.world.is_whiteboard() {
             faults.push(("Nothing happens by itself".to_owned(), Some(Fault::RunClock)));
         }
         let show = |fault: Fault| self.command(&fault);

@@ -15,6 +15,7 @@ use crate::story::spotlight::{self, Cue};
 use crate::story::what_if::Stops;
 use crate::timeline::event_buffer::EventKind;
 use crate::timeline::headlines::Headlines;
+use crate::timeline::moves::MoveKind;
 use crate::timeline::playhead::Playhead;
 use crate::timeline::{Timeline, status};
 use crate::wording::actions::Sentences;
@@ -87,7 +88,14 @@ impl<'a> Captions<'a> {
         let lasts = self.script.has_scripted_stop_left()
             || self.stops.next(here).is_some()
             || !run.is_suspended() && now.0 <= paused.at.0 + CAPTION_US;
-        if has_later_caption || has_later_stop || !lasts || actions[index].is_task() {
+        let has_later_move =
+            self.timeline.current_move().is_some_and(|made| paused.step < made.first.step);
+        if has_later_caption
+            || has_later_stop
+            || has_later_move
+            || !lasts
+            || actions[index].is_task()
+        {
             return None;
         }
         if let Some(question) = last_question(actions, index)
@@ -110,6 +118,9 @@ impl<'a> Captions<'a> {
 
     /// What the narration tells, apart from the state.
     pub(crate) fn news(&self) -> News {
+        if let Some(narration) = self.move_caption() {
+            return News::Stop(narration);
+        }
         // A free run can have a stop that the user has added.
         if let Some(headlines) = self.headlines
             && self.script.scripted_stop_here().is_none()
@@ -133,11 +144,21 @@ impl<'a> Captions<'a> {
         let event = self.latest_event();
         let caption = match caption.filter(|(at, _)| is_shown(*at)) {
             // The author's caption stays until the next stop, whatever happens on the way.
-            Some((_, text)) if self.script.is_between_stops() => Some((*now, text)),
+            Some((_, text)) if self.script.is_between_stops() || run.world().is_whiteboard() => {
+                Some((*now, text))
+            }
             Some((at, text)) if now.0 <= at.0 + CAPTION_US => Some((at, text)),
             Some(_) | None => None,
         };
         News::Latest { caption, event }
+    }
+
+    /// On the whiteboard, the caption of the last move, unless the script has one that is as new.
+    fn move_caption(&self) -> Option<Narration> {
+        let made = self.timeline.current_move()?;
+        let scripted = caption(self.script.actions(), self.playhead.run.actions(), self.names);
+        let has_scripted = scripted.is_some_and(|(at, _)| made.last.at <= at);
+        (!has_scripted).then(|| made.caption(self.playhead.steps()))
     }
 
     /// The narration of this news, which may be older, beside the state at the playhead.
@@ -186,6 +207,9 @@ impl<'a> Captions<'a> {
     /// very instant, or else the last key event or the last note since the previous stop.
     pub(crate) fn step_behind_caption(&self) -> Option<u64> {
         let world = self.playhead.world();
+        if let Some(made) = self.timeline.current_move() {
+            return made.key_step.filter(|step| *step <= world.steps());
+        }
         if let Some(headlines) = self.headlines
             && self.script.scripted_stop_here().is_none()
         {
@@ -275,6 +299,13 @@ impl<'a> Captions<'a> {
     /// The last key event, action or violation, with its time.
     fn latest_event(&self) -> Option<(Micros, Narration)> {
         let world = self.playhead.world();
+        if let Some(made) = self.timeline.current_move() {
+            // Below an author's caption, the refusals say more than the move does again.
+            let Narration { headline, detail, .. } = made.caption(world.steps());
+            let told = if detail.is_empty() { headline } else { detail };
+            let text = if made.kind == MoveKind::Opening { Sentence::default() } else { told };
+            return Some((made.first.at, Narration::new(text, "")));
+        }
         let config = world.config();
         // Finding a note's code is much cheaper than wording it.
         let can_be_key_event = |node, note| {

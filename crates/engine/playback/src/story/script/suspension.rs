@@ -34,10 +34,10 @@ impl ScriptProgress<'_> {
         self.run.scripted_stops().last().copied().filter(|it| self.saved.script[*it].is_task())
     }
 
-    /// Whether this choice suspends the script. A read does not, and neither does an attempt at a
-    /// task, which the script expects.
-    pub(crate) fn is_suspended_by(self, choice: &Choice<Node>) -> bool {
-        !self.is_read(choice) && !self.expects_intervention()
+    /// Whether this choice, or without one a move, suspends the script. A read does not, and neither
+    /// does an attempt at a task, which the script expects.
+    pub(crate) fn is_suspended_by(self, choice: Option<&Choice<Node>>) -> bool {
+        !choice.is_some_and(|choice| self.is_read(choice)) && !self.expects_intervention()
     }
 
     /// Whether this choice is a command that changes nothing.

@@ -192,6 +192,8 @@ const fn target(fault: &Fault) -> (Option<NodeId>, Option<PacketId>) {
         | Fault::HealAll
         | Fault::StopClock
         | Fault::RunClock
+        | Fault::Whiteboard
+        | Fault::Live
         | Fault::Delay(..)
         | Fault::ResetDelay(..)
         | Fault::Loss(_) => (None, None),

@@ -67,7 +67,6 @@ fn frame(sim: &mut Sim) {
 
 fn inspect_packets(sim: &mut Sim) {
     let scene = sim.frame().scene;
-    sim.0.inspector().inbox();
     for packet in scene.packets.first().into_iter().chain(scene.packets.last()) {
         sim.0.inspector().inspect(&Selection::Packet(packet.id.clone()));
         sim.0.inspector().inspect(&Selection::Link(packet.from, packet.to));
@@ -208,22 +207,6 @@ fn held_message_stays_listed() {
     sim.run_for(100 * SECOND);
     let packets = sim.frame().scene.packets;
     assert!(packets.iter().any(|it| it.id == id && it.delivery == Delivery::Held));
-}
-
-#[test]
-fn inbox_summarises_long_backlog() {
-    let mut sim = with_faults(&baseline("raft"), &["pause follower"]);
-    sim.run_for(20 * SECOND);
-    let resume = sim.frame().faults[0].heal.clone();
-    sim.intervene(&resume);
-    let actions: Vec<_> =
-        sim.0.inspector().inbox().into_iter().flat_map(|group| group.actions).collect();
-    let listed = actions.iter().filter(|action| action.verb == "deliver").count();
-    let counts = actions.iter().filter(|action| action.verb == "unlisted");
-    let counted: usize =
-        counts.filter_map(|action| action.label.split(' ').next()?.parse::<usize>().ok()).sum();
-    assert!(listed < 100 && 300 < counted, "{listed} listed, {counted} counted");
-    assert_eq!(listed + counted, sim.frame().scene.message_count());
 }
 
 #[test]

@@ -224,6 +224,7 @@ fn is_quick_and_reliable(world: &World<Cluster>) -> bool {
         slow_disks,
         disk_stalls,
         is_clock_stopped,
+        is_whiteboard: _,
     } = world.active_faults();
     let setup = world.setup();
     setup.network.loss_permille == 0

@@ -1,8 +1,7 @@
-//! Manual scheduling: the clock is stopped, and the user picks every event from an inbox.
+//! A stopped clock makes only the steps that are entered, and a running one can be played to an event.
 
 use playback::{Seek, Simulation, StopReason, TargetEvent};
 use run_format::{ClockMode, SavedRun};
-use view_model::MenuGroup;
 
 use crate::common::{frame_of, open};
 
@@ -12,61 +11,21 @@ fn start(clock: ClockMode) -> Simulation {
     sim
 }
 
-/// The command of a button in the inbox of a node.
-fn inbox_command(inbox: &[MenuGroup], node: &str, label: &str) -> Option<String> {
-    let group = inbox.iter().find(|group| group.title == node)?;
-    let action = group.actions.iter().find(|action| action.label.contains(label))?;
-    Some(action.command.clone())
-}
-
-fn pick(sim: &mut Simulation, node: &str, label: &str) {
-    let inbox = sim.inspector().inbox();
-    let command =
-        inbox_command(&inbox, node, label).unwrap_or_else(|| panic!("{node} {label}: {inbox:#?}"));
-    sim.intervene(&command).expect("inbox actions are enabled");
-}
-
 #[test]
-fn manual_delivery_elects_leader() {
+fn single_steps_elect_leader() {
     let mut sim = start(ClockMode::Stopped);
     assert_eq!(sim.seek(Seek::To(10_000_000), 100_000).stop, StopReason::Idle);
     let started = sim.position().step;
-    pick(&mut sim, "s1", "election timer");
-    pick(&mut sim, "s1", "Complete fsync");
+    sim.intervene("timeout s1 election; sync s1").unwrap();
     for voter in ["s2", "s3"] {
-        pick(&mut sim, voter, "RequestVote");
-        pick(&mut sim, voter, "Complete fsync");
-        pick(&mut sim, "s1", &format!("from {voter}"));
+        let exchange =
+            format!("deliver s1>{voter} request-vote; sync {voter}; deliver {voter}>s1 vote-reply");
+        sim.intervene(&exchange).unwrap();
     }
     let frame = frame_of(&mut sim);
     let leader = frame.scene.actors.iter().find(|actor| actor.role == "Leader");
     assert_eq!(leader.map(|leader| leader.name.as_str()), Some("s1"));
     assert_eq!(sim.position().step, started + 8, "only the picked steps happened");
-}
-
-#[test]
-#[ignore = "slow: plays long or many runs"]
-fn inbox_actions_apply_and_replay() {
-    let mut sim = start(ClockMode::Stopped);
-    for nth in 0..60_usize {
-        let inbox = sim.inspector().inbox();
-        let all: Vec<&view_model::MenuAction> =
-            inbox.iter().flat_map(|group| &group.actions).collect();
-        for action in &all {
-            let mut copy = open(&sim.save(playback::OpensAt::Playhead));
-            copy.seek(Seek::SavedPosition, 100_000);
-            assert_eq!(copy.intervene(&action.command), Ok(()), "{action:?}");
-            if nth > 8 {
-                break;
-            }
-        }
-        let command = all[nth * 7 % all.len()].command.clone();
-        sim.intervene(&command).unwrap();
-    }
-    let mut replayed = open(&sim.save(playback::OpensAt::Playhead));
-    replayed.seek(Seek::SavedPosition, 100_000);
-    assert_eq!(replayed.position().digest, sim.position().digest);
-    assert_eq!(replayed.position().step, sim.position().step);
 }
 
 #[test]

@@ -1,0 +1,106 @@
+//! What was done on the whiteboard: the moves, and the commands between them, such as a crash.
+
+use sim::{Choice, Sentence, Step};
+use system_api::{Cluster, Node};
+use verify::Run;
+use view_model::Narration;
+
+use crate::observe::replay::Moment;
+use crate::wording::interventions;
+
+/// One move or command.
+pub(crate) struct MadeMove {
+    /// The number of its first step, and its time.
+    pub(crate) first: Moment,
+    /// The same for its last step.
+    pub(crate) last: Moment,
+    /// Its caption while it plays.
+    pub(crate) act: Sentence,
+    /// Its caption afterwards.
+    pub(crate) narration: Narration,
+    /// The step whose rule explains it.
+    pub(crate) key_step: Option<u64>,
+    pub(crate) kind: MoveKind,
+    /// Whether the user has made it, and not the script.
+    pub(crate) is_own: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum MoveKind {
+    /// The run comes to the whiteboard.
+    Opening,
+    /// It has a command for a client.
+    Request,
+    Other,
+}
+
+/// The moves up to the tip of a run.
+#[derive(Default)]
+pub(crate) struct MoveLog(pub(crate) Vec<MadeMove>);
+
+impl MoveLog {
+    /// Records the step that a run on the whiteboard has just made, if it begins something.
+    /// `earlier` interventions were done before that step.
+    pub(super) fn record(&mut self, run: &Run<Cluster>, step: &Step<Node>, earlier: usize) {
+        let is_own = run.is_intervention(earlier);
+        let first = Moment { step: run.world().steps(), at: step.at };
+        let roster = &run.world().config().roster;
+        let is_request = |step: &Step<Node>| matches!(step.choice, Choice::Command(node, _) if roster.is_client(node));
+        match run.last_move() {
+            Some((planned, 1)) => {
+                let story = planned.story.clone();
+                let has_request = planned.steps.iter().any(is_request);
+                self.0.push(MadeMove {
+                    first,
+                    last: Moment {
+                        step: first.step - 1 + planned.steps.len() as u64,
+                        at: planned.span().1,
+                    },
+                    act: story.act,
+                    narration: Narration {
+                        detail: story.detail,
+                        ..Narration::new(story.summary, "")
+                    },
+                    key_step: story.key_step,
+                    kind: if has_request { MoveKind::Request } else { MoveKind::Other },
+                    is_own,
+                });
+            }
+            Some(_) => {}
+            None => {
+                let narration = interventions::narration(run, &[&step.choice]);
+                let is_opening =
+                    matches!(&step.choice, Choice::Fault(fault) if fault.is_change_of_mode());
+                self.0.push(MadeMove {
+                    first,
+                    last: first,
+                    act: narration.headline.clone(),
+                    narration,
+                    key_step: None,
+                    kind: if is_opening { MoveKind::Opening } else { MoveKind::Other },
+                    is_own,
+                });
+            }
+        }
+    }
+
+    /// The last one that has begun after this many steps.
+    pub(crate) fn at(&self, steps: u64) -> Option<&MadeMove> {
+        self.0.iter().rfind(|made| made.first.step <= steps)
+    }
+
+    pub(super) fn truncate(&mut self, steps: u64) {
+        self.0.retain(|made| made.first.step <= steps);
+    }
+}
+
+impl MadeMove {
+    /// Its caption after this many steps of the run.
+    pub(crate) fn caption(&self, steps: u64) -> Narration {
+        if steps < self.last.step {
+            Narration::new(self.act.clone(), "")
+        } else {
+            self.narration.clone()
+        }
+    }
+}

@@ -1,0 +1,28 @@
+//! The moves of PBFT: a request, each phase, and a change of the view.
+
+use system_api::Button;
+use system_api::whiteboard::{Mover, Phase, Whiteboard};
+
+/// A phase in which every replica that has come so far sends to all others.
+const fn joint(label: &'static str, noun: &'static str, kinds: &'static [&'static str]) -> Phase {
+    Phase { noun, mover: Mover::All, ..Phase::new(label, kinds) }
+}
+
+pub(crate) const WHITEBOARD: Whiteboard = Whiteboard {
+    phases: &[
+        joint("Pre-prepare", "PRE-PREPARE", &["pre-prepare"]),
+        joint("Prepare", "PREPARE", &["prepare"]),
+        joint("Commit", "COMMIT", &["commit"]),
+        joint("Checkpoint", "CHECKPOINT", &["checkpoint"]),
+        joint("View change", "VIEW-CHANGE", &["view-change"]),
+        joint("New view", "NEW-VIEW", &["new-view"]),
+        joint("Status", "STATUS", &["status"]),
+    ],
+    moves: &[
+        Button::new("{client} put {key} {value}", "", "").first_for_leader("Request"),
+        Button::only_first("change-view", "s", "Change view"),
+        Button::only_first("put {key} {value}", "c", "Request"),
+    ],
+    sentences: include_str!("whiteboard.txt"),
+    ..Whiteboard::PLAIN
+};

@@ -1,0 +1,57 @@
+//! ZooKeeper's moves: a client's next request, and its notification. The servers agree by themselves.
+
+use system_api::Button;
+use system_api::whiteboard::{Mover, Phase, Whiteboard};
+use zookeeper::{CreateMode, Message, Op, ToServer, Watch};
+
+/// A step of the recipe for elections. Its other requests, such as the one that creates the parent,
+/// are part of the move before them.
+const fn step(label: &'static str, verb: &'static str, noun: &'static str) -> Phase {
+    Phase { verb, noun, ..Phase::new(label, &["request"]) }
+}
+
+fn op(message: &system_api::Message) -> Option<&Op> {
+    let Message::ToServer { packet: ToServer::Request { op, .. }, .. } = message.get() else {
+        return None;
+    };
+    Some(op)
+}
+
+pub(crate) const WHITEBOARD: Whiteboard = Whiteboard {
+    phases: &[
+        Phase {
+            has: |sent| matches!(op(sent), Some(Op::Create { mode: CreateMode::Ephemeral, .. })),
+            ..step("Create its znode", "create", "its znode")
+        },
+        Phase {
+            has: |sent| matches!(op(sent), Some(Op::Children { .. })),
+            ..step("List the candidates", "list", "the znodes")
+        },
+        Phase {
+            has: |sent| {
+                matches!(
+                    op(sent),
+                    Some(Op::Get { watch: Watch::Yes, .. } | Op::Exists { watch: Watch::Yes, .. })
+                )
+            },
+            ..step("Set its watch", "set", "its watch")
+        },
+        Phase {
+            has: |sent| matches!(op(sent), Some(Op::Delete { .. })),
+            ..step("Delete its znode", "delete", "its znode")
+        },
+        Phase {
+            mover: Mover::Receiver,
+            noun: "a notification",
+            ..Phase::new("Get the notification", &["watch"])
+        },
+    ],
+    moves: &[
+        Button::only_first("elect /election", "c", "Run for leader"),
+        Button::only_first("release", "c", "Resign"),
+        Button::only_first("wait", "c", "Let its session expire"),
+    ],
+    is_timed: true,
+    sentences: include_str!("whiteboard.txt"),
+    ..Whiteboard::PLAIN
+};

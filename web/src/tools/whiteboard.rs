@@ -1,0 +1,207 @@
+//! The whiteboard: the user selects a node, chooses what it does, ticks who hears it, and sends.
+//!
+//! This file has the move that is being composed. A finished move is a command like any other, so
+//! Undo, links and slides need nothing from here.
+
+pub(crate) mod lists;
+pub(crate) mod overlay;
+pub(crate) mod row;
+#[cfg(test)]
+mod tests;
+
+use playback::{ListedMove, Seek};
+use protocol::{NodeId, NodeSet};
+use scene::ActorId;
+use system_api::whiteboard::{Hearers, LateMessage, Offer, Options, move_text};
+use view_model::{Frame, Selection, Sentence, Verbs};
+
+use crate::base::ByAddress;
+use crate::features::faults::selection::SELECTION_BUTTONS;
+use crate::pane::Pane;
+use crate::session::intervention::Intervention;
+use crate::ui::effect::{Effect, Effects};
+use crate::ui::intent::{Intent, PageAction, ViewIntent, WhiteboardIntent};
+use crate::workspace::Workspace;
+
+/// The id of the button that makes the move.
+const SEND: &str = "move-send";
+
+/// What the whiteboard shows, and what the user has chosen so far.
+#[derive(Default)]
+pub(crate) struct Whiteboard {
+    /// The frame and the selection for which the lists were read.
+    read_for: Option<(ByAddress<Frame>, Option<ActorId>)>,
+    /// The moves of the selected node, and then those of the whole cluster.
+    offers: Vec<Offer>,
+    late: Vec<LateMessage>,
+    moves: Vec<ListedMove>,
+    draft: Option<Draft>,
+}
+
+/// A move that is yet to be sent.
+struct Draft {
+    offer: Offer,
+    hearers: NodeSet,
+    /// The value of a request.
+    text: String,
+    up_to: Option<u64>,
+    options: Options,
+    /// Why it could not be made.
+    error: Option<String>,
+}
+
+impl Whiteboard {
+    /// Reads the lists again if the run or the selection has changed. A draft lasts as long as its
+    /// move is on offer.
+    pub(crate) fn refresh(&mut self, pane: &Pane) {
+        let state = (pane.data.panel_frame.clone(), pane.selected_actor());
+        if self.read_for.as_ref() == Some(&state) {
+            return;
+        }
+        let board = pane.run.simulation.whiteboard();
+        self.offers = state.1.map(|node| board.offers(Some(node))).unwrap_or_default();
+        self.offers.extend(board.offers(None));
+        // A spare server runs, but is not in the picture.
+        let shown: NodeSet =
+            pane.data.frame.scene.actors.iter().map(|actor| NodeId(actor.id)).collect();
+        for offer in &mut self.offers {
+            offer.audience = offer.audience.intersection(shown);
+        }
+        self.late = board.late_messages();
+        self.moves = board.moves();
+        self.draft.take_if(|draft| !self.offers.contains(&draft.offer));
+        self.read_for = Some(state);
+    }
+
+    /// What an input means while a move is composed: a node is ticked and not selected, and Escape
+    /// only ends the draft. `None` if it means nothing.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "only a selection has another meaning")]
+    pub(crate) fn meaning_of(&self, intent: Intent, pane: &Pane) -> Option<Intent> {
+        let Some(draft) = &self.draft else { return Some(intent) };
+        if intent == Intent::of(PageAction::Escape) {
+            return Some(Intent::Whiteboard(WhiteboardIntent::Cancel));
+        }
+        let Intent::View(view_intent) = &intent else { return Some(intent) };
+        let node = match view_intent {
+            ViewIntent::Select(Some(Selection::Actor(id))) | ViewIntent::Enter(id) => Some(*id),
+            ViewIntent::SelectServer(index) => pane.nth_server(*index),
+            // A click that misses a hearer must not lose the ticks.
+            ViewIntent::Select(_) | ViewIntent::SelectTreeNode(_) => return None,
+            _ => None,
+        };
+        Some(match node.filter(|id| draft.offer.audience.contains(NodeId(*id))) {
+            Some(id) => Intent::Whiteboard(WhiteboardIntent::Toggle(id)),
+            None => intent,
+        })
+    }
+
+    pub(crate) fn handle(
+        &mut self,
+        intent: WhiteboardIntent,
+        workspace: &mut Workspace,
+        fx: &mut Effects,
+    ) {
+        if let Some(draft) = &mut self.draft {
+            draft.error = None;
+        }
+        match (intent, &mut self.draft) {
+            (WhiteboardIntent::Choose(label), _) => self.choose(&label, workspace, fx),
+            (WhiteboardIntent::GoTo(step), _) => workspace.session.seek(Seek::AfterStep(step), fx),
+            (_, None) => {}
+            (WhiteboardIntent::Toggle(id), Some(draft)) => {
+                if !draft.hearers.insert(NodeId(id)) {
+                    draft.hearers.remove(NodeId(id));
+                }
+            }
+            (WhiteboardIntent::ToggleAll, Some(draft)) => {
+                draft.hearers =
+                    if draft.is_for_all() { NodeSet::default() } else { draft.offer.audience };
+            }
+            (WhiteboardIntent::HoldReplies, Some(draft)) => draft.options.holds_replies ^= true,
+            (WhiteboardIntent::HoldDisks, Some(draft)) => draft.options.holds_disks ^= true,
+            (WhiteboardIntent::Text(text), Some(draft)) => draft.text = text,
+            (WhiteboardIntent::UpTo(index), Some(draft)) => draft.up_to = index,
+            (WhiteboardIntent::Send, Some(_)) => self.send(workspace, fx),
+            (WhiteboardIntent::Cancel, Some(_)) => {
+                self.draft = None;
+                fx.push(Effect::FocusAfterRender(SELECTION_BUTTONS));
+            }
+        }
+    }
+
+    fn choose(&mut self, label: &str, workspace: &mut Workspace, fx: &mut Effects) {
+        let Some(offer) = self.offers.iter().find(|offer| offer.label == label).cloned() else {
+            return;
+        };
+        // The hearers are ticked in the picture that the move before it leaves.
+        workspace.session.finish_move(fx);
+        let draft = Draft {
+            hearers: offer.audience.without(offer.left_out),
+            text: workspace.pane().run.simulation.whiteboard().example().to_owned(),
+            up_to: None,
+            options: Options::default(),
+            error: None,
+            offer,
+        };
+        let has_choice = !draft.offer.audience.is_empty() || draft.asks_for_value();
+        self.draft = Some(draft);
+        if has_choice { fx.push(Effect::FocusAfterRender(SEND)) } else { self.send(workspace, fx) }
+    }
+
+    fn send(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
+        let Some(draft) = &mut self.draft else { return };
+        let command = draft.command(workspace.pane());
+        match command
+            .and_then(|command| workspace.session.intervene(&Intervention::what_if(&command), fx))
+        {
+            Ok(()) => {
+                self.draft = None;
+                fx.push(Effect::FocusAfterRender(SELECTION_BUTTONS));
+            }
+            Err(error) => draft.error = Some(error),
+        }
+    }
+
+    /// What the caption asks while a move is composed.
+    pub(crate) fn question(&self, pane: &Pane) -> Option<Sentence> {
+        let draft = self.draft.as_ref()?;
+        let example = pane.run.simulation.whiteboard().example();
+        let mut question = if draft.text == example || !draft.asks_for_value() {
+            draft.offer.deed.clone()
+        } else {
+            // The offer was worded with the example.
+            format!("{}: {}", draft.offer.label, draft.text).into()
+        };
+        question.push_str(if draft.is_wait() {
+            ". Who stays in touch?"
+        } else {
+            ". Who hears it?"
+        });
+        Some(question)
+    }
+}
+
+impl Draft {
+    fn is_for_all(&self) -> bool {
+        self.hearers == self.offer.audience
+    }
+
+    fn is_wait(&self) -> bool {
+        self.offer.command == "wait"
+    }
+
+    fn asks_for_value(&self) -> bool {
+        self.offer.command.contains('{')
+    }
+
+    /// The error is a message for the user.
+    fn command(&self, pane: &Pane) -> Result<String, String> {
+        let mut act = Verbs::fill(&self.offer.command, &self.text)?;
+        if let Some(index) = self.up_to {
+            act = format!("{act} up to {index}");
+        }
+        let hearers = if self.is_for_all() { Hearers::All } else { Hearers::Only(self.hearers) };
+        let config = pane.run.simulation.whiteboard().world().config();
+        Ok(move_text(config, &act, hearers, self.options))
+    }
+}

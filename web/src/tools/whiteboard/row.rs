@@ -1,0 +1,190 @@
+//! The row below the picture: the moves of the selected node, and then the choices of one move.
+
+use protocol::NodeId;
+use system_api::whiteboard::Offer;
+use yew::{Callback, Event, FocusEvent, Html, InputEvent, SubmitEvent, classes, html};
+
+use super::{Draft, SEND, Whiteboard};
+use crate::features::faults::buttons::possible_faults;
+use crate::features::faults::selection::{REQUEST_FIELD, SELECTION_BUTTONS};
+use crate::pane::Pane;
+use crate::ports::events;
+use crate::ui::intent::{FaultIntent, Intent, PageAction, WhiteboardIntent};
+use crate::ui::widgets::on_action;
+
+/// A longer list of hearers is only counted.
+const NAMES_MAX: u64 = 3;
+
+impl Whiteboard {
+    /// `last` has the buttons that stay at its end.
+    pub(crate) fn row(&self, pane: &Pane, last: Html, intent: &Callback<Intent>) -> Html {
+        let send = intent.reform(Intent::Whiteboard);
+        html! {
+            <div class={classes!("move-row", self.draft.is_some().then_some("has-draft"))}>
+                <div id={SELECTION_BUTTONS} class="move-choices" role="group" tabindex="-1" aria-label="Make a move">
+                    if let Some(draft) = &self.draft {
+                        { draft.view(pane, &send) }
+                    } else {
+                        { self.offer_buttons(pane, intent) }
+                    }
+                </div>
+                <div class="move-lists">{ self.list_buttons() }{ last }</div>
+                { self.late_list(pane, intent) }
+            </div>
+        }
+    }
+
+    fn offer_buttons(&self, pane: &Pane, intent: &Callback<Intent>) -> Html {
+        let button = |Offer { label, .. }: &Offer| {
+            let chosen = Intent::Whiteboard(WhiteboardIntent::Choose(label.clone()));
+            html! {
+                <button type="button" class="button move" onclick={intent.reform(move |_| chosen.clone())}>
+                    { label.clone() }
+                </button>
+            }
+        };
+        let node = pane.selected_actor().and_then(|id| pane.data.frame.scene.actor(id));
+        html! {
+            <>
+                if let Some(node) = node {
+                    <b class="move-node">{ node.shown_name().to_owned() }</b>
+                }
+                { for self.offers.iter().map(button) }
+                if let Some(node) = node {
+                    { faults(NodeId(node.id), pane, intent) }
+                } else {
+                    <p class="move-hint">{ "Select a node to make a move." }</p>
+                }
+            </>
+        }
+    }
+}
+
+/// The faults that concern a node on the whiteboard. Cuts are left out, because the hearers do that.
+fn faults(node: NodeId, pane: &Pane, intent: &Callback<Intent>) -> Html {
+    let world = pane.run.simulation.whiteboard().world();
+    let is_timed = world.config().system.spec().whiteboard.is_timed;
+    let mut verbs = if is_timed { vec!["crash", "pause"] } else { vec!["crash"] };
+    // Whatever is broken can be repaired here.
+    let actions = &pane.data.actions;
+    verbs.extend(actions.iter().filter(|action| action.active).map(|action| action.verb.as_str()));
+    let is_at_rest = pane.run.simulation.whiteboard().open_move_us().is_none();
+    let is_writing = is_at_rest && world.host(node).is_some_and(|host| host.syncing.is_some());
+    let power_off =
+        Intent::Fault(FaultIntent::Intervene(format!("power off {}", world.name(node))));
+    html! {
+        <>
+            { possible_faults(actions, &verbs, None, intent) }
+            if is_writing {
+                <button
+                    type="button"
+                    id="move-power-off"
+                    class="button"
+                    title="Stops it, and loses what is not on its disk yet"
+                    onclick={intent.reform(move |_| power_off.clone())}
+                >
+                    { "Power loss" }
+                </button>
+            }
+            <button type="button" id="do-menu" class="button quiet" onclick={on_action(PageAction::Menu, intent)}>
+                { "More…" }
+            </button>
+        </>
+    }
+}
+
+impl Draft {
+    fn view(&self, pane: &Pane, send: &Callback<WhiteboardIntent>) -> Html {
+        let onsubmit = send.reform(|event: SubmitEvent| {
+            event.prevent_default();
+            WhiteboardIntent::Send
+        });
+        let hearer = |node: NodeId| {
+            let name = pane.run.simulation.whiteboard().world().display_name(node);
+            tick((&name, self.hearers.contains(node)), WhiteboardIntent::Toggle(node.0), send)
+        };
+        html! {
+            <form class="move-draft" {onsubmit}>
+                <b class="move-node">{ self.offer.label.clone() }</b>
+                if self.asks_for_value() { { self.field(send) } }
+                if let Some(entries) = self.offer.entries { { self.entry_limit(entries, send) } }
+                <div class="move-hearers" role="group" aria-label="Who hears it">
+                    { for self.offer.audience.iter().map(hearer) }
+                    <button type="button" id="move-all" class="button quiet" data-repeats="" onclick={send.reform(|_| WhiteboardIntent::ToggleAll)}>
+                        { if self.is_for_all() { "Nobody" } else { "All" } }
+                    </button>
+                </div>
+                <button type="submit" id={SEND} class="button primary">{ self.send_label(pane) }</button>
+                <button type="button" id="move-cancel" class="button quiet" onclick={send.reform(|_| WhiteboardIntent::Cancel)}>
+                    { "Cancel" }
+                </button>
+                if !self.is_wait() {
+                    <div class="move-options" role="group" aria-label="What is left undone">
+                        { tick(("Hold replies", self.options.holds_replies), WhiteboardIntent::HoldReplies, send) }
+                        { tick(("Hold fsync", self.options.holds_disks), WhiteboardIntent::HoldDisks, send) }
+                    </div>
+                }
+                if let Some(error) = self.error.clone() {
+                    <p class="move-error" role="alert">{ error }</p>
+                }
+            </form>
+        }
+    }
+
+    fn field(&self, send: &Callback<WhiteboardIntent>) -> Html {
+        html! {
+            <input
+                id={REQUEST_FIELD}
+                class="field"
+                aria-label="What to send"
+                autocomplete="off"
+                autocapitalize="off"
+                spellcheck="false"
+                value={self.text.clone()}
+                oninput={send.reform(|event: InputEvent| WhiteboardIntent::Text(events::input_value(&event)))}
+                onfocus={|event: FocusEvent| events::select_text(&event)}
+            />
+        }
+    }
+
+    fn entry_limit(&self, entries: u64, send: &Callback<WhiteboardIntent>) -> Html {
+        let option = |index: u64| {
+            html! {
+                <option value={index.to_string()} selected={self.up_to == Some(index)}>{ format!("up to {index}") }</option>
+            }
+        };
+        let onchange = send.reform(|event: Event| {
+            WhiteboardIntent::UpTo(events::input_value(&event).parse().ok())
+        });
+        html! {
+            <select id="move-up-to" class="field" aria-label="Which entries to send" {onchange}>
+                <option value="" selected={self.up_to.is_none()}>{ "all entries" }</option>
+                { for (1..entries).rev().map(option) }
+            </select>
+        }
+    }
+
+    fn send_label(&self, pane: &Pane) -> String {
+        let roster = &pane.run.simulation.whiteboard().world().config().roster;
+        match self.hearers.count() {
+            _ if self.is_wait() => "Wait".to_owned(),
+            _ if self.is_for_all() => "Send to all".to_owned(),
+            0 => "Send to nobody".to_owned(),
+            1..=NAMES_MAX => format!("Send to {}", roster.list(self.hearers.iter())),
+            count => format!("Send to {count} nodes"),
+        }
+    }
+}
+
+fn tick(
+    (label, is_on): (&str, bool),
+    toggle: WhiteboardIntent,
+    send: &Callback<WhiteboardIntent>,
+) -> Html {
+    html! {
+        <label class="tick">
+            <input type="checkbox" checked={is_on} onchange={send.reform(move |_| toggle.clone())} />
+            { label.to_owned() }
+        </label>
+    }
+}

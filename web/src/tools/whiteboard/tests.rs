@@ -1,0 +1,138 @@
+//! Composes moves with the inputs that the page sends.
+
+use playback::OpensAt;
+use view_model::Selection;
+
+use super::*;
+use crate::test_support::workspace;
+use crate::ui::intent::{PlaybackAction, PlaygroundIntent, RunAction};
+
+struct Page {
+    workspace: Workspace,
+    board: Whiteboard,
+}
+
+impl Page {
+    /// A playground after Whiteboard and Start over.
+    fn open(system: &str) -> Self {
+        let mut page =
+            Self { workspace: workspace(&format!("#play={system}")), board: Whiteboard::default() };
+        page.input(|workspace, fx| workspace.session.finish_seek(fx));
+        page.input(|workspace, fx| workspace.perform_run_action(RunAction::Whiteboard, fx));
+        page.input(|workspace, fx| workspace.handle_playground(PlaygroundIntent::StartOver, fx));
+        page
+    }
+
+    fn input(&mut self, handle: impl FnOnce(&mut Workspace, &mut Effects)) {
+        let fx = &mut Effects::default();
+        handle(&mut self.workspace, fx);
+        self.workspace.session.finish_seek(fx);
+        self.workspace.refresh(fx);
+        self.board.refresh(self.workspace.pane());
+    }
+
+    fn press(&mut self, intent: WhiteboardIntent) {
+        let fx = &mut Effects::default();
+        self.board.handle(intent, &mut self.workspace, fx);
+        self.input(|workspace, fx| workspace.session.refresh(fx));
+    }
+
+    fn click(&mut self, selection: Option<Selection>) {
+        match self
+            .board
+            .meaning_of(Intent::View(ViewIntent::Select(selection)), self.workspace.pane())
+        {
+            Some(Intent::Whiteboard(intent)) => self.press(intent),
+            Some(Intent::View(intent)) => {
+                self.input(|workspace, fx| workspace.handle_view(intent, fx));
+            }
+            _ => {}
+        }
+    }
+
+    /// Selects a node, chooses its move, and clicks on these other nodes.
+    fn compose(&mut self, node: ActorId, label: &str, clicked: &[ActorId]) {
+        self.click(Some(Selection::Actor(node)));
+        self.press(WhiteboardIntent::Choose(label.to_owned()));
+        clicked.iter().for_each(|id| self.click(Some(Selection::Actor(*id))));
+    }
+
+    fn commands(&self) -> Vec<String> {
+        self.workspace
+            .pane()
+            .run
+            .simulation
+            .interventions()
+            .into_iter()
+            .map(|made| made.command)
+            .collect()
+    }
+}
+
+#[test]
+fn click_on_a_hearer_takes_its_tick_and_a_miss_keeps_the_draft() {
+    let mut page = Page::open("raft");
+    page.compose(4, "Run for leader", &[0, 1]);
+    page.click(None);
+    page.press(WhiteboardIntent::Send);
+    // The election is still playing.
+    page.compose(4, "Write", &[]);
+    page.press(WhiteboardIntent::Send);
+    assert_eq!(page.commands(), ["timeout s5 heard by s3 s4", "c1 put x 7 to s5 heard by all"]);
+}
+
+#[test]
+fn mistake_in_a_value_keeps_the_draft() {
+    let mut page = Page::open("paxos");
+    page.compose(0, "Prepare", &[]);
+    page.press(WhiteboardIntent::Text("two words".to_owned()));
+    page.press(WhiteboardIntent::Send);
+    assert_eq!(page.board.draft.as_ref().unwrap().error.as_deref(), Some("Enter one word"));
+    assert_eq!(page.commands(), [""; 0]);
+}
+
+#[test]
+fn move_after_going_back_replaces_the_later_ones() {
+    let mut page = Page::open("raft");
+    for (node, label) in [(0, "Run for leader"), (0, "Write"), (1, "Run for leader")] {
+        page.compose(node, label, &[]);
+        page.press(WhiteboardIntent::Send);
+    }
+    page.press(WhiteboardIntent::GoTo(page.board.moves[0].last_step));
+    assert_eq!(page.board.moves.len(), 3);
+    page.compose(2, "Run for leader", &[]);
+    page.press(WhiteboardIntent::Send);
+    assert_eq!(page.commands(), ["timeout s1 heard by all", "timeout s3 heard by all"]);
+}
+
+#[test]
+fn remote_pages_through_the_moves() {
+    let mut page = Page::open("raft");
+    for label in ["Run for leader", "Write"] {
+        page.compose(0, label, &[]);
+        page.press(WhiteboardIntent::Send);
+    }
+    page.input(|workspace, fx| workspace.session.finish_move(fx));
+    page.input(|workspace, fx| workspace.perform_playback(PlaybackAction::PreviousStop, fx));
+    assert_eq!(page.workspace.pane().position().step, page.board.moves[0].last_step);
+    page.input(|workspace, fx| workspace.perform_playback(PlaybackAction::NextStop, fx));
+    assert!(page.workspace.session.player.is_playing());
+    assert_eq!(page.commands().len(), 2, "it does not start an experiment");
+}
+
+#[test]
+fn start_over_gives_the_protocol_of_the_paper_and_keeps_the_size() {
+    let mut page = Page::open("raft");
+    page.input(|workspace, fx| workspace.handle_playground(PlaygroundIntent::Members(3), fx));
+    page.input(|workspace, fx| workspace.handle_playground(PlaygroundIntent::StartOver, fx));
+    let run = &page.workspace.pane().run;
+    assert!(run.simulation.is_on_whiteboard());
+    let config = run.save(OpensAt::Start).config;
+    for (key, value) in [("servers", "3"), ("noop", "off"), ("batch", "1"), ("think", "off")] {
+        assert!(
+            config.iter().any(|setting| setting.key == key && setting.value == value),
+            "{key}: {config:?}"
+        );
+    }
+    assert!(page.workspace.pane().data.frame.scene.spares.is_empty());
+}

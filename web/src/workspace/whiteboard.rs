@@ -1,0 +1,44 @@
+//! Switches between the running clock and the whiteboard, and pages through the moves.
+
+use playback::Seek;
+
+use super::Workspace;
+use crate::session::player::Mode;
+use crate::ui::effect::Effects;
+
+impl Workspace {
+    /// Whether the page offers moves.
+    pub(crate) fn takes_moves(&self) -> bool {
+        self.pane().run.takes_moves() && self.session.runs.comparison.is_none() && !self.is_card()
+    }
+
+    /// Switches where the run is. Undo switches back.
+    pub(super) fn toggle_whiteboard(&mut self, fx: &mut Effects) {
+        if self.session.runs.comparison.is_some() {
+            return fx.notify("The whiteboard has room for one run. End the comparison first");
+        }
+        self.session.finish_seek(fx);
+        if self.pane().run.simulation.whiteboard().is_clock_stopped() {
+            self.session.inject("live", fx);
+            self.session.play();
+        } else {
+            self.session.inject("whiteboard", fx);
+        }
+    }
+
+    /// Plays the next of the user's moves, as a presenter's remote does after going back.
+    pub(super) fn play_next_move(&mut self) {
+        self.session.play();
+        self.session.player.mode = Mode::ToStop;
+    }
+
+    /// Goes to the end of the move before the one at the playhead.
+    pub(super) fn go_to_previous_move(&mut self, fx: &mut Effects) {
+        let simulation = &self.pane().run.simulation;
+        let mut moves = simulation.whiteboard().moves();
+        moves.retain(|made| made.first_step <= simulation.position().step);
+        if let Some(current) = moves.last() {
+            self.session.seek(Seek::AfterStep(current.first_step - 1), fx);
+        }
+    }
+}
