@@ -41,12 +41,13 @@ pub(crate) fn reach(options: &Options, out: &mut dyn Write) -> Result<u8, Failur
         Verdict::Unknown(_) => ("unknown", 2, None),
     };
     let actions = scenario.iter().flat_map(|scenario| &scenario.script);
-    // The first stop shows the empty cluster.
-    let history: Vec<&str> = actions
+    // The first stop shows the empty cluster, and the last one the given state.
+    let mut history: Vec<&str> = actions
         .filter(|action| action.scripted_stop)
         .skip(1)
         .map(|action| &*action.caption)
         .collect();
+    history.pop();
     // Without a history, the link shows the state itself, unless that breaks a rule.
     let linked = scenario.map_or(&saved, |scenario| scenario);
     let link = source::link(linked).filter(|_| catalog::open(linked).is_ok());

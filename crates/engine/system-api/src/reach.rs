@@ -1,8 +1,8 @@
 //! Whether a given state can occur.
 //!
 //! Any run of Raft can be sorted by term, and any run of Paxos by ballot. That leaves a small problem
-//! without messages or time, which the system's *planner* solves. Its plan becomes an ordinary
-//! scenario on a [`Stage`], and counts only once the simulator has replayed that.
+//! without messages or time, which the system's *planner* solves. Its plan becomes a scenario
+//! of moves on a [`Stage`], and counts only once the simulator has replayed that.
 
 mod stage;
 
@@ -20,7 +20,7 @@ pub enum Verdict {
     Possible {
         /// What it takes.
         summary: String,
-        /// It has a stop for each term or ballot.
+        /// It has a stop for each term or ballot, between one for the start and one for the end.
         scenario: Box<SavedRun>,
     },
     /// No run leads to the state, for this reason.

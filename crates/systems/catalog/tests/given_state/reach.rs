@@ -8,13 +8,11 @@ use std::collections::BTreeSet;
 use expect_test::expect_file;
 use protocol::NodeId;
 use run_format::{SavedRun, link};
-use scene::Panel;
 use system_api::{Cluster, Verdict};
 use verify::{Rng, Run};
 
 use super::properties::{SYSTEMS, play_with_faults};
 use super::{config, open, rows_on_disk, saved};
-use crate::harness::Sim;
 
 fn verdict(system: &str, settings: &str) -> Verdict {
     let run = saved(system, settings, &[]);
@@ -103,6 +101,8 @@ fn verdicts_are_worded_for_students() {
             replay(&scenario);
             let stops = scenario.script.iter().filter(|action| action.scripted_stop);
             lines.extend(stops.skip(1).map(|action| format!("- {}", action.caption)));
+            // The last stop is the same in every history.
+            lines.pop();
         }
         lines.push(String::new());
     }
@@ -114,18 +114,6 @@ fn history_overwrites_a_lost_entry_with_a_part_of_a_log() {
     let rows =
         "2 2 9 9, 2 2 9 9, 2 3 3, 2 2 4 5 5, 2 3 3, 2 2 4, 2 2, 2 2 4 8, 2 2 4 7".split(", ");
     assert_possible("raft", "logs", &rows.map(str::to_owned).collect::<Vec<_>>(), "");
-}
-
-#[test]
-fn history_draws_only_the_terms_of_entries() {
-    let Verdict::Possible { scenario, .. } = verdict("raft", "logs = '1 2, 1 2, 1'") else {
-        panic!("these logs can occur")
-    };
-    let scene = Sim::played(&scenario).frame().scene;
-    let Panel::Log(logs) = &scene.panels[0] else { panic!("the logs come first") };
-    let drawn: Vec<_> = logs.rows.iter().flat_map(|row| &row.cells).collect();
-    assert_eq!(drawn.len(), 5);
-    assert!(drawn.iter().all(|cell| cell.text.is_empty() && !cell.committed), "{drawn:?}");
 }
 
 fn assert_raft_agrees(set: &exhaustive::Raft, counts: (usize, usize)) {

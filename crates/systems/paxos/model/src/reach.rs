@@ -1,11 +1,13 @@
 //! The planner: whether given acceptances can occur.
 //!
 //! In one ballot, a quorum reports, which forces the value or leaves it free, and any acceptors
-//! accept it. [`search`] finds such ballots, and [`scenario`] plays them in the simulator.
+//! accept it. [`search`] finds such ballots, and [`scenario`] writes them as moves.
 
 mod reason;
 mod scenario;
 mod search;
+#[cfg(test)]
+mod tests;
 
 use paxos::{Ballot, Proposal};
 use system_api::{Config, Verdict, enumeration, number_word};

@@ -3,13 +3,15 @@
 //!
 //! In one term, a server wins if a majority has logs no more up to date than its own. It appends
 //! entries, or none, and each follower gets any prefix of its log, or nothing. [`search`] finds such
-//! terms, or the election that is in the way, and [`scenario`] plays them in the simulator.
+//! terms, or the election that is in the way, and [`scenario`] writes them as moves.
 
 mod caption;
 mod plan;
 mod reason;
 mod scenario;
 mod search;
+#[cfg(test)]
+mod tests;
 
 use system_api::{Config, Verdict, number_word};
 

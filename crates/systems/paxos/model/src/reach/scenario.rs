@@ -1,27 +1,17 @@
-//! Plays the ballots of a history in the simulator, with a stop for each.
+//! Writes the ballots of a history as moves on the whiteboard, with a stop for each.
 
 use std::cmp::Reverse;
 
-use paxos::{Message, Node, Phase, Proposal};
+use paxos::{Node, Proposal};
 use protocol::NodeId;
 use run_format::Detail;
+use scene::Order;
 use sim::World;
-use system_api::{Cluster, Config, Stage, Verdict};
+use system_api::{Cluster, Config, Stage, Verdict, enumeration};
 
 use super::search::{Problem, Round};
 use crate::quorums::{PHASE_1, PHASE_2};
 use crate::system::core_config;
-
-/// With these, a node acts only on a command or a message. The roles are apart, because a server
-/// cannot lose a message to its own acceptor.
-const SETTINGS: &[(&str, &str)] = &[
-    ("roles", "apart"),
-    ("clients", "1"),
-    ("think", "off"),
-    ("timeout", "10min"),
-    ("ballot-timeout", "60s"),
-    ("learning", "asking"),
-];
 
 /// The verdict is “possible” if the simulator ends with the goal.
 pub(super) fn play(
@@ -33,8 +23,9 @@ pub(super) fn play(
     let used: Vec<u8> = rounds.iter().map(|round| round.proposal.ballot.proposer.0 + 1).collect();
     let proposers = used.iter().copied().fold(2, u8::max);
     let counts = [problem.goal.len().to_string(), proposers.to_string()];
-    let mut settings = vec![("servers", counts[0].as_str()), ("proposers", counts[1].as_str())];
-    settings.extend(SETTINGS);
+    // The roles are apart, because a server always hears its own proposer.
+    let mut settings =
+        vec![("roles", "apart"), ("servers", counts[0].as_str()), ("proposers", &counts[1])];
     let quorums = [PHASE_1, PHASE_2].map(|size| (size.key, given.settings.text(size.key)));
     settings.extend(quorums.into_iter().filter(|(_, size)| *size != PHASE_1.default));
     let mut hide = vec![Detail::Clients, Detail::Timers, Detail::Node("l1".to_owned())];
@@ -43,89 +34,86 @@ pub(super) fn play(
     let mut stage = Stage::new(given.system, "How these acceptances came about", &settings, hide);
     stage.command("view sequence");
     stage.stop("No acceptor has promised or accepted anything yet.");
+    let needed = core_config(given).acceptances_needed();
+    let mut held = vec![None; problem.goal.len()];
     for (index, round) in rounds.iter().enumerate() {
-        let caption = play_ballot(&mut stage, round, &rounds[index..], problem);
-        stage.stop(&caption);
+        let quorum = quorum(&held, round, problem.quorum);
+        let highest =
+            quorum.iter().filter_map(|acceptor| Some((held[*acceptor]?, *acceptor))).max();
+        let reporter = highest.map(|(_, acceptor)| acceptor);
+        prepare(&mut stage, round, &rounds[..index], &quorum, reporter.is_none());
+
+        // With disjoint quorums, even a chosen value can be overruled, but only while nobody learns it.
+        let value = round.proposal.value;
+        let is_overruled = rounds[index..].iter().any(|later| later.proposal.value != value);
+        let stays_unknown = is_overruled && needed <= round.acceptors.len() as u64;
+        let ending = if stays_unknown { " without replies" } else { "" };
+        let hearers = names(&round.acceptors).join(" ");
+        stage.command(&format!("send {} heard by {hearers}{ending}", proposer(round)));
+        for acceptor in &round.acceptors {
+            held[*acceptor] = Some(round.proposal);
+        }
+        stage.stop(&caption(round, &quorum, reporter, held.len()));
     }
-    let is_reached = |world: &World<Cluster>| {
-        acceptors(world).map(|node| accepted(world, node)).eq(problem.goal.iter().copied())
-    };
-    stage.finish(summary, &is_reached)
+    let last =
+        "These are the given acceptances. To go on from them, select a proposer and make a move.";
+    stage.finish(summary, last, &|world| {
+        let acceptors = core_config(world.config()).acceptors.iter();
+        acceptors.map(|node| accepted(world, node)).eq(problem.goal.iter().copied())
+    })
 }
 
-/// Returns the caption.
-fn play_ballot(stage: &mut Stage, round: &Round, later: &[Round], problem: Problem<'_>) -> String {
+/// Adds the first phase of a ballot. If nothing is reported in it, a client supplies the value.
+fn prepare(stage: &mut Stage, round: &Round, earlier: &[Round], quorum: &[usize], is_free: bool) {
     let Proposal { ballot, value } = round.proposal;
-    let all: Vec<NodeId> = acceptors(stage.world()).collect();
-    let accepting: Vec<NodeId> = round.acceptors.iter().map(|index| all[*index]).collect();
-    let quorum = quorum(stage.world(), round.proposal, &accepting, problem.quorum);
-    let highest =
-        quorum.iter().filter_map(|node| Some((accepted(stage.world(), *node)?, *node))).max();
-    let (proposer, roster) = (ballot.proposer, stage.world().config().roster.clone());
-    let name = roster.name(proposer);
-
-    // A proposer keeps its first value, and a client its request, until it restarts.
-    if highest.is_none() && has_value(stage.world(), proposer) {
-        restart(stage, &name);
-    }
-    stage.command(&format!("{name} prepare {ballot}"));
-    if highest.is_none() {
-        if all.iter().any(|node| accepted(stage.world(), *node).is_some()) {
+    let name = proposer(round);
+    if is_free {
+        let mut ballots = earlier.iter().map(|other| other.proposal.ballot);
+        let previous = ballots.rfind(|other| other.proposer == ballot.proposer);
+        // A proposer keeps its first value, and a client its request, until it restarts.
+        if previous.is_some() {
+            restart(stage, &name);
+        }
+        if !earlier.is_empty() {
             restart(stage, "c1");
         }
-        stage.command(&format!("c1 propose {value} to {name}"));
-    }
-    // With disjoint quorums, even a chosen value can be overruled, but only while nobody learns it.
-    let needed = core_config(stage.world().config()).acceptances_needed();
-    let is_overruled = later.iter().any(|other| other.proposal.value != value);
-    let stays_unknown = is_overruled && needed <= accepting.len() as u64;
-    let is_lost =
-        |_: &World<Cluster>, to: NodeId, message: &system_api::Message| match message.get() {
-            Message::Prepare(_) => !quorum.contains(&to),
-            Message::Accept(_) => !accepting.contains(&to),
-            Message::Accepted(_) => stays_unknown,
-            Message::Propose(_)
-            | Message::Ask
-            | Message::Promise { .. }
-            | Message::Refused { .. }
-            | Message::Chosen(_) => false,
-        };
-    stage.settle(&is_lost);
-
-    let promises = format!(
-        "{name} gets promises for ballot {ballot} from {}.",
-        roster.names(quorum.iter().copied())
-    );
-    let choice = match highest {
-        None => format!("Nothing is reported, so it proposes {value}"),
-        Some((_, reporter)) => {
-            format!("{} reports {value}, so it must propose that", roster.name(reporter))
+        // The request starts the proposer's next ballot, which may be lower than this one.
+        let request = format!("c1 propose {value} to {name}");
+        if previous.map_or(0, |previous| previous.round) + 1 == ballot.round {
+            return stage.heard_by(&request, &names(quorum));
         }
+        stage.heard_by(&request, &[]);
+    }
+    stage.heard_by(&format!("{name} prepare {ballot}"), &names(quorum));
+}
+
+fn caption(round: &Round, quorum: &[usize], reporter: Option<usize>, acceptors: usize) -> String {
+    let Proposal { ballot, value } = round.proposal;
+    let promisers = enumeration(&names(quorum), "and");
+    let choice = match reporter {
+        None => format!("Nothing is reported, so it proposes {value}"),
+        Some(reporter) => format!("a{} reports {value}, so it must propose that", reporter + 1),
     };
-    let receivers = roster.names(accepting.iter().copied());
-    let result = match accepting.len() {
-        count if count == all.len() => "All accept it.".to_owned(),
+    let receivers = enumeration(&names(&round.acceptors), "and");
+    let result = match round.acceptors.len() {
+        count if count == acceptors => "All accept it.".to_owned(),
         1 => format!("Only {receivers} accepts it."),
         _ => format!("{receivers} accept it."),
     };
-    format!("{promises} {choice}. {result}")
+    let name = proposer(round);
+    format!("{name} gets promises for ballot {ballot} from {promisers}. {choice}. {result}")
 }
 
 /// Acceptors whose reports allow the value, preferably those that accept it.
-fn quorum(
-    world: &World<Cluster>,
-    proposal: Proposal,
-    accepting: &[NodeId],
-    size: usize,
-) -> Vec<NodeId> {
-    let reports = acceptors(world).filter_map(|node| accepted(world, node));
-    let highest = reports.filter(|held| held.value == proposal.value).max();
-    let mut quorum: Vec<NodeId> =
-        acceptors(world).filter(|node| accepted(world, *node) <= highest).collect();
-    quorum.sort_by_key(|node| Reverse(accepted(world, *node)));
+fn quorum(held: &[Option<Proposal>], round: &Round, size: usize) -> Vec<usize> {
+    let reports = held.iter().flatten().copied();
+    let highest = reports.filter(|report| report.value == round.proposal.value).max();
+    let mut quorum: Vec<usize> =
+        (0..held.len()).filter(|acceptor| held[*acceptor] <= highest).collect();
+    quorum.order_by_key(|acceptor| Reverse(held[*acceptor]));
     // The highest report has the value, and must stay.
     let fixed = usize::from(highest.is_some());
-    quorum[fixed..].sort_by_key(|node| !accepting.contains(node));
+    quorum[fixed..].order_by_key(|acceptor| !round.acceptors.contains(acceptor));
     quorum.truncate(size);
     quorum.sort_unstable();
     quorum
@@ -136,20 +124,14 @@ fn restart(stage: &mut Stage, name: &str) {
     stage.command(&format!("restart {name}"));
 }
 
-fn acceptors(world: &World<Cluster>) -> impl Iterator<Item = NodeId> {
-    core_config(world.config()).acceptors.iter()
+fn proposer(round: &Round) -> String {
+    format!("p{}", round.proposal.ballot.proposer.0 + 1)
 }
 
-fn server(world: &World<Cluster>, node: NodeId) -> Option<&paxos::Server> {
-    world.process(node)?.get::<Node>().server()
+fn names(acceptors: &[usize]) -> Vec<String> {
+    acceptors.iter().map(|acceptor| format!("a{}", acceptor + 1)).collect()
 }
 
 fn accepted(world: &World<Cluster>, node: NodeId) -> Option<Proposal> {
-    server(world, node)?.acceptor()?.accepted()
-}
-
-fn has_value(world: &World<Cluster>, node: NodeId) -> bool {
-    server(world, node)
-        .and_then(paxos::Server::proposer)
-        .is_some_and(|proposer| proposer.value().is_some() || proposer.phase() != Phase::Idle)
+    world.process(node)?.get::<Node>().server()?.acceptor()?.accepted()
 }
