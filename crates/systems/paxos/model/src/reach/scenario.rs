@@ -41,7 +41,7 @@ pub(super) fn play(
         let highest =
             quorum.iter().filter_map(|acceptor| Some((held[*acceptor]?, *acceptor))).max();
         let reporter = highest.map(|(_, acceptor)| acceptor);
-        prepare(&mut stage, round, &rounds[..index], &quorum, reporter.is_none());
+        prepare(&mut stage, round, &rounds[..index], &quorum, reporter);
 
         // With disjoint quorums, even a chosen value can be overruled, but only while nobody learns it.
         let value = round.proposal.value;
@@ -64,10 +64,16 @@ pub(super) fn play(
 }
 
 /// Adds the first phase of a ballot. If nothing is reported in it, a client supplies the value.
-fn prepare(stage: &mut Stage, round: &Round, earlier: &[Round], quorum: &[usize], is_free: bool) {
+fn prepare(
+    stage: &mut Stage,
+    round: &Round,
+    earlier: &[Round],
+    quorum: &[usize],
+    reporter: Option<usize>,
+) {
     let Proposal { ballot, value } = round.proposal;
     let name = proposer(round);
-    if is_free {
+    if reporter.is_none() {
         let mut ballots = earlier.iter().map(|other| other.proposal.ballot);
         let previous = ballots.rfind(|other| other.proposer == ballot.proposer);
         // A proposer keeps its first value, and a client its request, until it restarts.

@@ -60,7 +60,7 @@ fn replication(round: &Round, before: &[Log], after: &[Log], ending: Ending) -> 
         (Some(receivers), Ending::Goal) => format!("{appends}. {receivers}."),
         (None, Ending::Crash) => format!("{appends}, and crashes before anyone gets {them}."),
         (None, Ending::Goal) => {
-            format!("{appends}, but its messages are lost, so nobody else gets {them}.")
+            format!("{appends}, but nobody else gets {them}.")
         }
     }
 }

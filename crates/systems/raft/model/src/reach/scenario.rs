@@ -45,7 +45,9 @@ pub(super) fn write_terms(
         // All hear each election, so all have the same term, and each timeout raises it by one.
         let skipped = term + 1..round.term;
         for _ in skipped.clone() {
-            stage.heard_by(&format!("timeout {leader}"), &[]);
+            // A lone server would win in a move. The plain command ends before its vote is on disk.
+            let ending = if logs.len() == 1 { "election" } else { "heard by nobody" };
+            stage.command(&format!("timeout {leader} {ending}"));
         }
         stage.command(&format!("timeout {leader} heard by all"));
         replicate(stage, round, &logs, &after);

@@ -1,7 +1,7 @@
 //! Every history that the search finds can be played as moves, and ends on the whiteboard.
 
 use playback::{Seek, Simulation};
-use run_format::{SavedRun, Setting};
+use run_format::{SavedRun, Setting, link};
 use scene::{Panel, Window};
 use system_api::Verdict;
 use verify::Rng;
@@ -73,7 +73,8 @@ fn history_is_written_as_moves() {
 
 #[test]
 fn history_draws_only_terms_until_its_last_stop() {
-    let mut sim = Simulation::open(&RaftKv, &history("1 2, 1 2, 1")).unwrap();
+    let shared = link::decode(&format!("#{}", link::encode(&history("1 2, 1 2, 1")))).unwrap();
+    let mut sim = Simulation::open(&RaftKv, &shared).unwrap();
     for entries in [0, 3, 5] {
         sim.seek(Seek::NextStop, u32::MAX);
         let scene = sim.scene(Window::default());
@@ -105,7 +106,7 @@ fn extreme_histories_fit_into_a_scenario() {
         &format!("{long}, {long}, -"),
         &format!("{}, 1, -", many_terms.join(" ")),
     ] {
-        assert_eq!(run_format::link::fit(&history(logs)), run_format::link::Fit::Fits, "{logs}");
+        assert_eq!(link::fit(&history(logs)), link::Fit::Fits, "{logs}");
     }
 }
 
@@ -113,7 +114,7 @@ fn extreme_histories_fit_into_a_scenario() {
 fn seeded_histories_replay() {
     for seed in 0..test_tier::pick(60, 3_000) {
         let mut rng = Rng::new(seed);
-        let servers = rng.choose([2, 3, 4, 5, 7, 9]);
+        let servers = rng.choose([1, 2, 3, 4, 5, 7, 9]);
         let scenario = history(&forked_logs(&mut rng, servers, 3 + seed % 6));
         assert_eq!(scenario.expect, Some(run_format::Expect::Holds));
     }
