@@ -2,6 +2,7 @@
 
 use system_api::{enumeration, number_word};
 
+use super::caption::name;
 use super::plan::{Log, votes_needed};
 use super::search::Denial;
 
@@ -18,7 +19,8 @@ pub(super) fn explain(denial: &Denial, goal: &[Log], last_term: Option<u64>) -> 
             (true, _) => " servers",
             (false, _) => "",
         };
-        holders.push(format!("{}{noun} had {}", number_word(group.len()), show(&group[0])));
+        let (count, log) = (number_word(group.len()), &group[0]);
+        holders.push(format!("{count}{noun} had {}{}", show(log), place(log, goal)));
     }
     let all = match deniers.len() {
         1 => "it".to_owned(),
@@ -43,6 +45,13 @@ pub(super) fn explain(denial: &Denial, goal: &[Log], last_term: Option<u64>) -> 
         sentences.extend(why_not_later(denial, goal, last_term));
     }
     sentences.join(" ")
+}
+
+/// Where the given logs have this one. Other servers may have had it at the time of the election.
+fn place(log: &[u64], goal: &[Log]) -> String {
+    let servers = (0..goal.len()).filter(|server| goal[*server].starts_with(log));
+    let names: Vec<String> = servers.map(name).collect();
+    format!(" (now on {})", enumeration(&names, "and"))
 }
 
 /// One server has to keep each branch of the logs. Any further copy needs a reason.
