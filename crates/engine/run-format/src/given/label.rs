@@ -90,6 +90,9 @@ fn servers(text: &str, names: &DisplayNames) -> Option<Vec<Label>> {
     }
     let is_name = text.chars().all(|character| character.is_alphabetic() || character == ' ')
         && !text.to_lowercase().split(' ').any(|word| NO_NAMES.contains(&word));
+    // Figure 7 calls its first server “leader for term 8”.
+    let lowercase = text.to_lowercase();
+    let is_name = is_name || lowercase.strip_prefix("leader for term ").is_some_and(is_number);
     is_name.then(|| vec![Label::Name(text.to_owned())])
 }
 

@@ -55,6 +55,7 @@ fn reads_logs() {
         "Name\t1\t2\t3\nOslo\t1\t1\t2\nRome\t1\nBern",
         "| Log | Server |\n|-|-|\n| 1 | S2 |\n| 1 1 2 | S1 |\n| | S3 |",
         "leader: 1 1 2\n(a) 1\n(b)",
+        "leader for term 8: 1 1 2\n(a) 1\n(b)",
     ] {
         assert_reads(Logs, text, &["1 1 2", "1", "-"]);
     }
