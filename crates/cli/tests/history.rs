@@ -30,6 +30,25 @@ fn lines(model: &str, entries: &[&str]) -> String {
 }
 
 #[test]
+fn order_of_a_linearizable_history_merges_its_keys() {
+    let entries = [
+        "0 invoke get x",
+        "1 invoke put y 2",
+        "1 ok put y 2",
+        "1 invoke put x 1",
+        "0 ok get x 1",
+        "1 ok put x 1",
+    ];
+    let expected = "linearizable\nOne order that explains it:\n  \
+                    line 3: process 1, put \"y\" 2, invoked on line 2\n  \
+                    line 6: process 1, put \"x\" 1, invoked on line 4\n  \
+                    line 5: process 0, get \"x\" returned 1, invoked on line 1\n";
+    assert_eq!(check("kv", &lines("kv", &entries)).stdout, expected);
+    let long = lines("kv", &["0 invoke get x", "0 ok get x null"]).repeat(201);
+    assert_eq!(check("kv", &long).stdout, "linearizable\n");
+}
+
+#[test]
 fn prints_verdict_with_exit_status() {
     for (model, entries, status, expected) in [
         ("register", &["0 invoke read", "0 ok read null"][..], 0, "linearizable\n"),
@@ -74,7 +93,8 @@ fn prints_verdict_with_exit_status() {
         ),
     ] {
         let output = check(model, &lines(model, entries)).assert_status(status);
-        assert_eq!((&*output.stdout, &*output.stderr), (expected, ""), "{entries:?}");
+        let verdict = output.stdout.split("One order").next().unwrap();
+        assert_eq!((verdict, &*output.stderr), (expected, ""), "{entries:?}");
     }
 }
 
@@ -106,7 +126,7 @@ fn accepts_optional_fields_and_number_forms() {
 {"process":1,"type":"invoke","f":"read"}
 {"process":1,"type":"ok","f":"read","value":"1"}"#;
     let output = check("register", history);
-    assert_eq!((output.status, &*output.stdout, &*output.stderr), (0, "linearizable\n", ""));
+    assert_eq!((output.status, &*output.stderr), (0, ""));
     let output =
         check("register", &history.replace("read\",\"value\":\"1\"", "read\",\"value\":1"));
     let expected = "not linearizable\nline 8: process 1, read returned 1, invoked on line 7\n\
@@ -285,7 +305,7 @@ fn falsified_read_is_not_linearizable() {
     let output = synod(&["run", "-", "--history", path], FAULTY);
     assert_eq!((output.status, output.stdout), (0, synod(&["run", "-"], FAULTY).stdout));
     let verdict = synod(&["check-history", path, "--model", "kv"], "");
-    assert_eq!((verdict.status, &*verdict.stdout), (0, "linearizable\n"), "{}", verdict.stderr);
+    assert_eq!(verdict.status, 0, "{}", verdict.stderr);
     let written = std::fs::read_to_string(path).unwrap();
     let mut lines: Vec<String> = written.lines().map(str::to_owned).collect();
     let reads = |line: &&String| line.contains("\"ok\",\"f\":\"get\"");
@@ -351,6 +371,6 @@ fn key_value_systems_export_histories() {
         assert_eq!(output.stdout, synod(&["run", "-", "--history", "-"], &run).stdout);
         assert!(output.stdout.contains("\"type\":\"ok\""), "{system}: {}", output.stdout);
         let verdict = synod(&["check-history", "-", "--model", "kv"], &output.stdout);
-        assert_eq!(verdict.stdout, "linearizable\n", "{system}");
+        assert_eq!(verdict.status, 0, "{system}");
     }
 }

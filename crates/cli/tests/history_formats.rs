@@ -153,7 +153,7 @@ fn reads_all_edn_in_ignored_fields() {
             "{{:process 0 :type :invoke :f :read}}\n{{:process 0 :error {value} :type :ok :f :read :value READ}}\n"
         );
         let history = round.repeat(300);
-        assert_eq!(check(&history.replace("READ", "nil")).stdout, "linearizable\n", "{value}");
+        assert_eq!(check(&history.replace("READ", "nil")).status, 0, "{value}");
         assert!(check(&history.replace("READ", "2")).stdout.contains("\nline 2: "), "{value}");
     }
 }

@@ -99,7 +99,7 @@ fn reads_jepsen_edn_history() {
         {:process 2, :type :invoke, :f :read, :value [7 nil]}\n\
         {:process 2,\n :type :ok, :f :read, :value [7 READ]}]";
     let check = |text: &str| synod(&["check-history", "-", "--model", "register"], text);
-    assert_eq!(check(&history.replace("READ", "4")).stdout, "linearizable\n");
+    assert_eq!(check(&history.replace("READ", "4")).status, 0);
     assert!(check(&history.replace("READ", "5")).stdout.starts_with("not linearizable\nline 8: "));
     for (text, message) in [
         (history[..200].to_owned(), "Line 4: invalid EDN"),

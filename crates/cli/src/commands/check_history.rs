@@ -19,13 +19,18 @@ use crate::output;
 
 /// The time limit if neither `--timeout` nor `--max-states` is given.
 const TIMEOUT: Duration = Duration::from_mins(1);
+/// Nobody reads the order of a longer history.
+const ORDER_CALLS_MAX: usize = 200;
+/// The states of a search that only explains a known verdict.
+const EXPLANATION_STATES: StateLimit = StateLimit(20_000);
 const FORMATS: &str = "JSON objects, EDN maps, or the lines of Jepsen's history.txt or jepsen.log";
 
 /// Check a client history for linearizability
 ///
-/// Prints "linearizable" (exit status 0), "not linearizable" with the first operation that no valid
-/// order explains (1), or "unknown" if the check exceeds a limit (2). An invalid or empty history also
-/// gives exit status 2, with the reason on standard error and nothing on standard output.
+/// Prints "linearizable" with one order that explains a short history (exit status 0), "not
+/// linearizable" with the first operation that no valid order explains (1), or "unknown" if the check
+/// exceeds a limit (2). An invalid or empty history also gives exit status 2, with the reason on
+/// standard error and nothing on standard output.
 #[derive(clap::Args)]
 pub(crate) struct CheckHistory {
     /// The history: JSON, EDN, or Jepsen's history.txt or jepsen.log
@@ -77,14 +82,19 @@ pub(crate) fn check_history(options: &CheckHistory, out: &mut dyn Write) -> Resu
         Verdict::Unknown => ("unknown", None, 2),
     };
     let reason = if let Verdict::NotLinearizable(id) = result { reason(&parsed, id) } else { None };
+    let order = if result == Verdict::Linearizable { order(&parsed) } else { None };
     if options.json {
         output::json(
-            &json!({ "verdict": verdict, "operation": operation, "reason": reason }),
+            &json!({ "verdict": verdict, "operation": operation, "reason": reason, "order": order }),
             out,
         )?;
     } else {
         writeln!(out, "{verdict}")?;
         operation.iter().chain(&reason).try_for_each(|line| writeln!(out, "{line}"))?;
+        if let Some(order) = order.filter(|order| !order.is_empty()) {
+            writeln!(out, "One order that explains it:")?;
+            order.iter().try_for_each(|line| writeln!(out, "  {line}"))?;
+        }
     }
     if let Verdict::NotLinearizable(id) = result
         && let Some(value) =
@@ -96,9 +106,29 @@ pub(crate) fn check_history(options: &CheckHistory, out: &mut dyn Write) -> Resu
     Ok(status)
 }
 
-/// Why an operation is impossible. The verdict is known, so this gets few states.
+/// The operations of a short history, in an order that explains all responses.
+fn order(parsed: &ParsedHistory) -> Option<Vec<String>> {
+    let history = &parsed.history;
+    if ORDER_CALLS_MAX < history.calls().len() {
+        return None;
+    }
+    // Each key has its own order. To merge them, an operation takes effect as early as it can: at
+    // its invocation, or right after the one before it.
+    let mut timed = Vec::new();
+    for of_key in linearizability::linearization(history, EXPLANATION_STATES)? {
+        let mut instant = None;
+        for id in of_key {
+            instant = instant.max(Some(history.call(id).invoked));
+            timed.push((instant, id));
+        }
+    }
+    timed.sort_by_key(|(instant, _)| *instant);
+    Some(timed.into_iter().map(|(_, id)| output::printable(&parsed.describe(id))).collect())
+}
+
+/// Why an operation is impossible.
 fn reason(parsed: &ParsedHistory, id: CallId) -> Option<String> {
-    let possible = linearizability::possible_values(&parsed.history, id, StateLimit(20_000))?;
+    let possible = linearizability::possible_values(&parsed.history, id, EXPLANATION_STATES)?;
     (!possible.is_empty()).then(|| output::printable(&parsed.explain(id, &possible)))
 }
 
