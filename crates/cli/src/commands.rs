@@ -6,6 +6,7 @@ mod draw;
 mod exercises;
 mod experiment;
 mod export;
+mod fates;
 mod fuzz;
 mod grade;
 mod history;

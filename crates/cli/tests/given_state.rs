@@ -49,6 +49,21 @@ fn reach_has_a_status_for_each_verdict() {
 }
 
 #[test]
+fn reach_has_the_fate_of_each_entry() {
+    let file = "system = 'raft'\nconfig.logs = '1 2, 1 3 3, 1 3'";
+    let report = synod(&["reach", "-", "--json"], file).assert_status(0).json();
+    let entries = report["entries"].as_array().unwrap().iter();
+    let fates: Vec<_> =
+        entries.map(|entry| json!([entry["index"], entry["term"], entry["fate"]])).collect();
+    let expected = json!([[1, 1, "safe"], [2, 2, "lost"], [2, 3, "safe"], [3, 3, "at-risk"]]);
+    assert_eq!(json!(fates), expected);
+    synod(&["reach", "-"], file).assert_prints("Entry 2 of term 2 is lost");
+    for file in [ACCEPTED, "system = 'raft'\nconfig.logs = ['1', '2', '3']"] {
+        assert_eq!(synod(&["reach", "-", "--json"], file).json()["entries"], json!([]));
+    }
+}
+
+#[test]
 fn spares_of_a_playground_do_not_count() {
     let link =
         synod(&["link", "-"], "system = 'raft'\nconfig = { logs = ['1', '2', '3'], spare = 2 }")

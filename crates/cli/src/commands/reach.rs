@@ -6,15 +6,17 @@ use std::io::Write;
 use serde_json::json;
 use system_api::Verdict;
 
+use super::fates;
 use crate::base::Failure;
 use crate::input::source;
 use crate::output;
 
 /// Say whether given logs or acceptors can occur
 ///
-/// Prints the verdict, and then the reason, or a history with the link to its scenario. The search
-/// knows the algorithms as their papers have them: Raft with fixed members and without no-ops, and
-/// Paxos with the quorum sizes of the run.
+/// Prints the verdict, and then the reason, or a history with the link to its scenario. For logs that
+/// can occur, it also says whether each entry is safe, at risk or lost. The search knows the
+/// algorithms as their papers have them: Raft with fixed members and without no-ops, and Paxos with
+/// the quorum sizes of the run.
 ///
 /// The exit status is 0 if the state can occur, 1 if it cannot, and 2 if that is unknown.
 #[derive(clap::Args)]
@@ -51,8 +53,9 @@ pub(crate) fn reach(options: &Options, out: &mut dyn Write) -> Result<u8, Failur
     // Without a history, the link shows the state itself, unless that breaks a rule.
     let linked = scenario.map_or(&saved, |scenario| scenario);
     let link = source::link(linked).filter(|_| catalog::open(linked).is_ok());
+    let entries = fates::entries(system, &saved, &verdict);
     if options.json {
-        let report = json!({ "verdict": name, "reason": verdict.detail(), "history": history, "link": link });
+        let report = json!({ "verdict": name, "reason": verdict.detail(), "history": history, "entries": fates::to_json(&entries), "link": link });
         output::json(&report, out)?;
         return Ok(status);
     }
@@ -64,6 +67,7 @@ pub(crate) fn reach(options: &Options, out: &mut dyn Write) -> Result<u8, Failur
         for (number, caption) in (1..).zip(&history) {
             writeln!(out, "  {number}. {caption}")?;
         }
+        fates::write(&entries, out)?;
         link.iter().try_for_each(|link| writeln!(out, "\nLink  {link}"))
     })?;
     Ok(status)

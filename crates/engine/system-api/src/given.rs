@@ -7,7 +7,7 @@ use protocol::{NodeId, NodeSet};
 use run_format::given::{Notation, stored_rows};
 use run_format::syntax::SIZE_KEY;
 
-use crate::{Config, Disk, Roster, SettingError, SettingValues, Settings, Verdict};
+use crate::{Config, Disk, FateSearch, Roster, SettingError, SettingValues, Settings, Verdict};
 
 /// What a system supplies if its runs can start from a given state.
 #[derive(Debug)]
@@ -36,6 +36,8 @@ pub struct GivenState {
     pub predict: fn(&Config) -> Prediction,
     /// The planner, for such a run without a bug. `None` until the part `tools` has loaded.
     pub reach: fn(&Config) -> Option<Verdict>,
+    /// The search for the fates of entries, if the rows are logs. It is in the same part.
+    pub fates: fn() -> Option<FateSearch>,
 }
 
 impl GivenState {

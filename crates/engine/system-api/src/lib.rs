@@ -119,7 +119,9 @@ pub use playground::{ClusterButton, Membership, Playground, Switch};
 pub use precompile::precompile;
 pub use presentation::{Presentation, lease_gauge, message_facts, note_data, note_text};
 pub use program::ProgramHooks;
-pub use reach::{Stage, Verdict, enumeration, number_word};
+pub use reach::{
+    EntryFuture, Fate, FateSearch, GivenEntry, Stage, Verdict, enumeration, number_word,
+};
 pub use roles::RoleAlias;
 pub use roster::{NodeGroup, Roster, Zone};
 pub use rounds::{RoundEvent, RoundEventKind, Rounds};

@@ -4,12 +4,14 @@
 //! without messages or time, which the system's *planner* solves. Its plan becomes a scenario
 //! of moves on a [`Stage`], and counts only once the simulator has replayed that.
 
+mod fate;
 mod stage;
 
 use run_format::given::stored_rows;
 use run_format::{BUG_KEY, DisplayNames, SavedRun};
 use sim::Sentence;
 
+pub use self::fate::{EntryFuture, Fate, FateSearch, GivenEntry};
 pub use self::stage::Stage;
 use crate::{Config, GivenState, SettingError, SystemRef};
 
@@ -74,6 +76,15 @@ impl Verdict {
         let (Self::Possible { summary: text, .. } | Self::Impossible(text) | Self::Unknown(text)) =
             self;
         text
+    }
+
+    /// The entries of the given logs that it is about, with their fates. Nothing follows from a state
+    /// that is not known to occur, so that has none.
+    pub fn entries(&self, config: &Config) -> Vec<GivenEntry> {
+        match (self, config.given_state().and_then(|given| (given.fates)())) {
+            (Self::Possible { .. }, Some(search)) => (search.entries)(config),
+            _ => Vec::new(),
+        }
     }
 
     /// The verdict of a search that has given up after this many states. The limit is a count, so

@@ -37,6 +37,7 @@ pub(crate) const GIVEN: GivenState = GivenState {
         );
         Some(planner?(config))
     },
+    fates: || None,
 };
 
 /// The proposal of each acceptor that has accepted one.

@@ -4,7 +4,9 @@ use kv_server::Disk;
 use protocol::NodeId;
 use raft::{Entry, Term};
 use run_format::given::{EMPTY_ROW, Notation, stored_rows};
-use system_api::{Candidacy, Config, GivenState, Prediction, SettingError, Settings, Verdict};
+use system_api::{
+    Candidacy, Config, FateSearch, GivenState, Prediction, SettingError, Settings, Verdict,
+};
 
 use crate::config::ClusterConfig;
 
@@ -47,6 +49,14 @@ pub(crate) const GIVEN: GivenState = GivenState {
             }
         );
         Some(planner?(config))
+    },
+    fates: || {
+        system_api::in_part!(
+            tools,
+            fn raft_fate_search() -> FateSearch {
+                crate::reach::FATE_SEARCH
+            }
+        )
     },
 };
 

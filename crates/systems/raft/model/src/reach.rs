@@ -4,8 +4,10 @@
 //! In one term, a server wins if a majority has logs no more up to date than its own. It appends
 //! entries, or none, and each follower gets any prefix of its log, or nothing. [`search`] finds such
 //! terms, or the election that is in the way, and [`scenario`] writes them as moves.
+//! [`fate`] looks the other way, at what can become of each entry.
 
 mod caption;
+mod fate;
 mod plan;
 mod reason;
 mod scenario;
@@ -15,6 +17,7 @@ mod tests;
 
 use system_api::{Config, Verdict, number_word};
 
+pub(crate) use self::fate::FATE_SEARCH;
 use self::plan::{Log, Plan};
 use self::search::{Failure, STATES_MAX, Search};
 use crate::given;
