@@ -170,7 +170,7 @@ test("Figure 7 goes from the dialog to a link, and fits whole", async () => {
   assert.deepEqual(await page.$eval(".logs", overflow), [0, 0]);
   await openGiven(page);
   await page.waitForSelector(".given-preview");
-  assert.equal(await page.locator(".given-answers, #given-verdict, #given-show-how").count(), 0, "the answers are still hidden");
+  assert.equal(await page.locator(".given-answers, [data-fate], #given-verdict, #given-show-how").count(), 0, "the answers are still hidden");
   await page.keyboard.press("Escape");
   await page.setViewportSize({ width: 390, height: 844 });
   await eventually.equal(() => page.locator(".log-index").count(), 12);
@@ -195,6 +195,8 @@ test("typed states get a verdict, and Show how plays to them", async () => {
   await reads(page, "wins term 3");
   const terms = (rows) => rows.map((row) => [...row.querySelectorAll(".cell:not(.is-none)")].map((cell) => cell.textContent).join(" "));
   assert.deepEqual(await page.$$eval(".log-row:not(.log-head)", terms), ["1", "2", "2 3"]);
+  await jumpToPausePoint(page);
+  await reads(page, "These are the given logs");
 
   // Paxos's planner is in one part of the page, and its model in another.
   await page.goto(`${synod.server.url}#play=paxos`);
@@ -202,6 +204,19 @@ test("typed states get a verdict, and Show how plays to them", async () => {
   await openGiven(page);
   await page.fill("#given-text", "1 x\n2 x\n3 y");
   await page.waitForSelector('#given-reason:has-text("1.2")');
+  await page.done();
+});
+
+test("an entry at risk has a reason, and Show how overwrites it", async () => {
+  const page = await open({ size: LOW });
+  await openGiven(page);
+  await page.click('button:text("Figure 8(c)")');
+  await page.press('[aria-label="Entry 2 of term 2: at risk"][tabindex="0"]', "Enter");
+  await page.waitForSelector('#given-fate:has-text("s5 can win and overwrite it")');
+  await page.click('button:text("Show how it is overwritten")');
+  await reads(page, "Watch entry 2 of term 2");
+  await jumpToPausePoint(page);
+  await reads(page, "s5 wins term 5");
   await page.done();
 });
 

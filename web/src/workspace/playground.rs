@@ -159,16 +159,28 @@ impl Workspace {
 
     /// Starts again from these rows of a given state, or from empty disks if there are none.
     pub(crate) fn start_from(&mut self, rows: &[String], fx: &mut Effects) {
-        let rows: Vec<&str> = rows.iter().map(String::as_str).collect();
-        let open = &self.pane().run;
-        let start = self.playgrounds.new_start(open, |run| {
-            given::replace(run, &rows)?;
-            given::copy_rules(&open.saved, run);
-            Ok(())
-        });
+        if self.start_again(self.start_with_rows(rows), fx) {
+            fx.push(Effect::CloseDialog);
+        }
+    }
+
+    /// Like [`Self::start_from`], but goes to the whiteboard.
+    pub(crate) fn start_on_whiteboard_from(&mut self, rows: &[String], fx: &mut Effects) {
+        let start = self.start_with_rows(rows);
+        let start = start.and_then(|run| playground::on_whiteboard(run, &self.pane().run.saved));
         if self.start_again(start, fx) {
             fx.push(Effect::CloseDialog);
         }
+    }
+
+    fn start_with_rows(&self, rows: &[String]) -> Result<SavedRun, String> {
+        let rows: Vec<&str> = rows.iter().map(String::as_str).collect();
+        let open = &self.pane().run;
+        self.playgrounds.new_start(open, |run| {
+            given::replace(run, &rows)?;
+            given::copy_rules(&open.saved, run);
+            Ok(())
+        })
     }
 
     /// Opens a run with the names of this one in its place, so that Undo returns. Returns whether

@@ -1,6 +1,7 @@
 //! The dialog that starts a playground from given logs or acceptors.
 
 mod draft;
+mod fates;
 
 use catalog::playground::given;
 use run_format::{DisplayNames, SavedRun};
@@ -11,6 +12,7 @@ use yew::{
 };
 
 use self::draft::{Draft, Preview};
+use self::fates::Selection;
 use super::frame::Content;
 use crate::base::ByAddress;
 use crate::pane::run::Run;
@@ -32,7 +34,9 @@ pub(super) fn content(
 ) -> Option<Content> {
     let noun = run.system.system.spec().given_state?.noun;
     let names = run.simulation.names().clone();
-    let body = html! { <Form run={run.saved.clone()} {names} {text} {notice} {intent} /> };
+    let takes_moves = run.takes_moves();
+    let body =
+        html! { <Form run={run.saved.clone()} {names} {takes_moves} {text} {notice} {intent} /> };
     Some(Content { title: format!("Start from these {noun}"), class: "given", body })
 }
 
@@ -40,13 +44,15 @@ pub(super) fn content(
 struct FormProps {
     run: ByAddress<SavedRun>,
     names: DisplayNames,
+    /// On the whiteboard, every start stays there.
+    takes_moves: bool,
     text: Option<String>,
     notice: Option<AttrValue>,
     intent: Callback<Intent>,
 }
 
 #[function_component]
-fn Form(FormProps { run, names, text, notice, intent }: &FormProps) -> Html {
+fn Form(FormProps { run, names, takes_moves, text, notice, intent }: &FormProps) -> Html {
     let run = use_memo((run.clone(), names.clone()), |(run, names)| SavedRun {
         names: names.clone(),
         ..SavedRun::clone(run)
@@ -63,10 +69,15 @@ fn Form(FormProps { run, names, text, notice, intent }: &FormProps) -> Html {
     let text = example.as_ref().unwrap_or(&typed);
     let draft = use_memo(text.clone(), |text| Draft::read(run, text));
     let is_hidden = use_state(|| StorageArea::Local.read_json(HIDES_ANSWER_KEY) == Some(true));
+    let selected = use_state(Selection::default);
 
     let show_example = {
-        let example = example.clone();
-        Callback::from(move |text| example.set(text))
+        let (example, selected) = (example.clone(), selected.clone());
+        Callback::from(move |text| {
+            example.set(text);
+            // The reason for an entry would cover the verdict on the new text.
+            selected.set(None);
+        })
     };
     let set_text = {
         let typed = typed.clone();
@@ -83,8 +94,11 @@ fn Form(FormProps { run, names, text, notice, intent }: &FormProps) -> Html {
             is_hidden.set(!*is_hidden);
         }
     };
+    let select = {
+        let selected = selected.clone();
+        Callback::from(move |entry| selected.set(entry))
+    };
     let start = intent.reform(|rows| Intent::Tool(ToolIntent::StartFrom(rows)));
-    let start_empty = start.reform(|_| Vec::new());
     let onsubmit = {
         // The text may be newer than this render.
         let (run, start) = (run.clone(), start.clone());
@@ -100,6 +114,8 @@ fn Form(FormProps { run, names, text, notice, intent }: &FormProps) -> Html {
     let is_impossible = matches!(verdict, Some(Verdict::Impossible(_)));
     // Nothing follows from a state that cannot occur.
     let predicted = answered.filter(|_| !is_impossible).map(|preview| &preview.config);
+    let with_fates = answered.filter(|preview| !preview.entries.is_empty());
+    let entry = with_fates.and_then(|preview| fates::find(preview, *selected));
     html! {
         <form {onsubmit}>
             { heading(hooks, if example.is_some() { &typed } else { "" }, &show_example) }
@@ -107,40 +123,63 @@ fn Form(FormProps { run, names, text, notice, intent }: &FormProps) -> Html {
                 { text_field(text, &draft, hooks, &set_text) }
                 // It is always there, because a new sibling would replace the field and its focus.
                 <div class="given-preview">
-                    { draft.preview().map(|preview| table(preview, predicted)) }
+                    if let Some(preview) = with_fates {
+                        { fates::table(preview, *selected, &select) }
+                    } else {
+                        { draft.preview().map(table) }
+                    }
+                    { predicted.and_then(answers) }
                 </div>
             </div>
             <div class="given-end">
                 <div id="given-result" class="given-result" role="status">
                     if let Draft::Refused { reason, confirmed, .. } = &*draft {
                         { refusal(reason, confirmed.clone(), &set_text) }
+                    } else if let Some(entry) = entry {
+                        { fates::reason(&draft, entry, intent) }
                     } else if let Some(notice) = notice {
                         <p class="dialog-notice">{ notice.clone() }</p>
                     } else if let Some(verdict) = verdict {
                         { result(verdict, predicted, hooks) }
                     }
                 </div>
-                <p class="given-caveat">{ hooks.scope }</p>
+                <p class="given-caveat">{ with_fates.map(|_| fates::LEGEND) }{ hooks.scope }</p>
                 <div class="button-row">
                     <button type="button" id="given-hide" class="button" onclick={toggle_answer}>
                         { if *is_hidden { "Show the answers" } else { "Hide the answers" } }
                     </button>
                     if !given::rows(run).is_empty() {
-                        <button type="button" class="button" onclick={start_empty}>
+                        <button type="button" class="button" onclick={start.reform(|_| Vec::new())}>
                             { "Start empty" }
                         </button>
                     }
                     { verdict.and_then(|verdict| show_how(verdict, intent)) }
-                    <button
-                        type="submit"
-                        class={classes!("button", (!is_impossible).then_some("primary"))}
-                        disabled={draft.preview().is_none()}
-                    >
-                        { if is_impossible { "Start anyway" } else { "Start, paused" } }
-                    </button>
+                    if !takes_moves { { start_on_whiteboard(draft.preview(), intent) } }
+                    { submit_button(draft.preview(), verdict) }
                 </div>
             </div>
         </form>
+    }
+}
+
+fn start_on_whiteboard(preview: Option<&Preview>, intent: &Callback<Intent>) -> Html {
+    let disabled = preview.is_none();
+    let rows = preview.map(|preview| preview.rows.clone()).unwrap_or_default();
+    let onclick = intent.reform(move |_| Intent::Tool(ToolIntent::StartOnWhiteboard(rows.clone())));
+    html! {
+        <button type="button" id="given-whiteboard" class="button" {disabled} {onclick}>
+            { "Start on the whiteboard" }
+        </button>
+    }
+}
+
+fn submit_button(preview: Option<&Preview>, verdict: Option<&Verdict>) -> Html {
+    let is_impossible = matches!(verdict, Some(Verdict::Impossible(_)));
+    let class = classes!("button", (!is_impossible).then_some("primary"));
+    html! {
+        <button type="submit" {class} disabled={preview.is_none()}>
+            { if is_impossible { "Start anyway" } else { "Start, paused" } }
+        </button>
     }
 }
 
@@ -244,20 +283,17 @@ fn text_field(text: &str, draft: &Draft, hooks: &GivenState, set_text: &Callback
     }
 }
 
-/// The system's own table, and what follows from it unless that is hidden.
-fn table(preview: &Preview, predicted: Option<&Config>) -> Html {
+/// The system's own table.
+fn table(preview: &Preview) -> Html {
     html! {
-        <>
-            <Logs
-                fit={None}
-                slot={Slot::First}
-                frame={preview.frame.clone()}
-                width={f64::MAX}
-                first={Some(1)}
-                intent={Callback::noop()}
-            />
-            { predicted.and_then(answers) }
-        </>
+        <Logs
+            fit={None}
+            slot={Slot::First}
+            frame={preview.frame.clone()}
+            width={f64::MAX}
+            first={Some(1)}
+            intent={Callback::noop()}
+        />
     }
 }
 

@@ -245,6 +245,7 @@ impl Dialogs {
                 Err(error) => fx.notify(error),
             },
             ToolIntent::StartFrom(rows) => workspace.start_from(&rows, fx),
+            ToolIntent::StartOnWhiteboard(rows) => workspace.start_on_whiteboard_from(&rows, fx),
             ToolIntent::AskAboutState(text) => self.open = Some(Dialog::GivenState(Some(text))),
             ToolIntent::ShowHow(scenario) => {
                 let view = system_api::ThumbnailView::Cluster;

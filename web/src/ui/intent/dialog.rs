@@ -84,9 +84,11 @@ pub(crate) enum ToolIntent {
     Rename(Vec<(String, String)>),
     /// Starts the playground again from these rows of a given state, or without one.
     StartFrom(Vec<String>),
+    /// The same, on the whiteboard.
+    StartOnWhiteboard(Vec<String>),
     /// Opens the dialog of given states with this text.
     AskAboutState(String),
-    /// Opens the scenario that leads to a given state.
+    /// Opens the scenario that leads to a given state, or from there to the fate of an entry.
     ShowHow(Box<run_format::SavedRun>),
     /// Opens a scenario by its index in the gallery.
     Scenario(usize),

@@ -3,9 +3,9 @@
 use catalog::playground::given;
 use run_format::check::TEXT_MAX;
 use run_format::given::{Doubt, stored_value};
-use run_format::{BUG_KEY, SavedRun, Setting};
+use run_format::{BUG_KEY, DisplayNames, SavedRun, Setting};
 use scene::Window;
-use system_api::{Config, GivenState, SettingError, Verdict};
+use system_api::{Config, GivenEntry, GivenState, SettingError, Verdict};
 use view_model::Frame;
 
 use crate::base::ByAddress;
@@ -29,6 +29,8 @@ pub(super) struct Preview {
     pub(super) config: Config,
     pub(super) frame: ByAddress<Frame>,
     pub(super) verdict: Verdict,
+    pub(super) entries: Vec<GivenEntry>,
+    pub(super) names: DisplayNames,
 }
 
 impl Draft {
@@ -92,7 +94,8 @@ impl Preview {
         let frame = ByAddress::new(simulation.frame(Window::default()));
         run.config.extend(open.config.iter().filter(|setting| setting.key == BUG_KEY).cloned());
         let verdict = Verdict::of(system, &run)?.expect("there are rows");
-        Ok(Self { rows, config, frame, verdict })
+        let entries = verdict.entries(&config);
+        Ok(Self { rows, config, frame, verdict, entries, names: run.names })
     }
 }
 
@@ -138,6 +141,11 @@ mod tests {
         assert_eq!(preview.rows, ["1", "1 1 2", "1 1"]);
         assert!(super::super::summary(&preview.config).unwrap().contains("Rome"));
         let Verdict::Possible { scenario, .. } = &preview.verdict else { panic!("impossible") };
+        assert_eq!(scenario.names, open.names);
+        let at_risk = preview.entries.last().unwrap();
+        assert!(at_risk.reason.contains("Rome can win"), "{}", at_risk.reason);
+        let future = system_api::EntryFuture::Overwritten;
+        let scenario = super::super::fates::scenario(preview, at_risk, future).unwrap();
         assert_eq!(scenario.names, open.names);
     }
 

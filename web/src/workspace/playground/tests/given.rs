@@ -41,6 +41,18 @@ fn examples_start_paused_and_survive_start_over() {
 }
 
 #[test]
+fn given_logs_start_on_the_whiteboard() {
+    let mut user = User::play("raft");
+    let rows = ["1 2", "1", "-"];
+    user.act(|page, fx| page.start_on_whiteboard_from(&rows.map(str::to_owned), fx));
+    user.frame();
+    assert!(user.0.takes_moves());
+    assert_eq!(given::rows(&user.0.pane().run.saved), rows);
+    user.act(Workspace::undo);
+    assert!(!user.0.takes_moves());
+}
+
+#[test]
 fn undo_returns_to_the_run_before() {
     let mut user = User::play("raft");
     user.inject("crash s2");
