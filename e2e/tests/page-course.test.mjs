@@ -119,7 +119,7 @@ function assertNoneSkipped(stops) {
     if (stop.pause !== "" && next.slide === stop.slide) {
       assert.ok(Number.parseInt(next.pause, 10) <= reached + 1, `${stop.slide} skips a pause point after ${stop.pause}`);
     } else if (stop.pause !== "") {
-      assert.ok(reached === count || stop.text.startsWith("Task: "), `${stop.slide} ends at ${stop.pause}`);
+      assert.ok(reached === count || stop.text.startsWith("Challenge: "), `${stop.slide} ends at ${stop.pause}`);
     }
   }
 }

@@ -118,7 +118,7 @@ test("bad links are each explained, and the page stays usable", async () => {
   const bad = {
     cut: link.split("&")[0].slice(0, -6),
     damaged: `${link.slice(0, 30)}${link[30] === "A" ? "B" : "A"}${link.slice(31)}`,
-    newer: link.replace("s=1.", "s=6."),
+    newer: link.replace("s=1.", "s=7."),
     hostile: "s=1.<script>alert(1)</script>",
     long: `s=1.${"A".repeat(9000)}`,
   };

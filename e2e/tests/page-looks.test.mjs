@@ -82,8 +82,8 @@ for (const [theme, size] of variants()) {
       await page.waitForSelector("dialog", { state: "detached" });
     }
     await page.keyboard.press("y");
-    await page.waitForSelector(".inbox h3");
-    assert.deepEqual(await axe(page), [], "inboxes");
+    await page.waitForSelector(".move-row");
+    assert.deepEqual(await axe(page), [], "whiteboard");
     await page.done();
   });
 

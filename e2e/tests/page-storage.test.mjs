@@ -267,8 +267,7 @@ test("both runs of a comparison open at their shared step", async () => {
   };
   await betweenFrames(page, async () => {
     await api(page).seek(0);
-    await page.keyboard.press("y");
-    await api(page).seek(0);
+    await api(page).back();
   });
   const shared = await positions(page);
   assert.ok(shared.every(([step]) => 0 < step));

@@ -188,11 +188,9 @@ test("the example of a bug leads to the rule, and to a playground that can resto
   await eventually.match(() => page.textContent(".headline"), /rejects/);
   await stopped(page);
   assert.match(await page.textContent(".rule-lines .is-lit"), /below the highest seen/);
-  await goOnTo("Try it yourself");
+  await goOnTo("Take the challenge");
   await page.press("#do-continue", "Enter");
-  await eventually.match(() => page.textContent("#harm"), /overwrites/);
-  await page.click("#restore-rule");
-  await page.waitForSelector("#show-me");
+  await eventually.match(() => page.textContent("#challenge-goal"), /^Break the promise/);
   await page.done();
 });
 

@@ -411,7 +411,9 @@ impl App {
         for effect in fx.queue {
             self.browser.execute(effect, &mut self.notice);
         }
-        self.browser.retain_jobs(|kind| is_job_running(kind, &self.workspace, &self.dialogs));
+        self.browser.retain_jobs(|kind| {
+            is_job_running(kind, &self.workspace, &self.dialogs, &self.whiteboard)
+        });
         self.browser.follow_talk(&self.workspace);
     }
 
@@ -452,7 +454,12 @@ fn tick(workspace: &mut Workspace, frame: AnimationFrame, fx: &mut Effects) -> b
         || has_causes
 }
 
-fn is_job_running(kind: JobKind, workspace: &Workspace, dialogs: &Dialogs) -> bool {
+fn is_job_running(
+    kind: JobKind,
+    workspace: &Workspace,
+    dialogs: &Dialogs,
+    whiteboard: &Whiteboard,
+) -> bool {
     match kind {
         JobKind::ModelCheck => dialogs.model_check.is_running(),
         JobKind::Experiment => dialogs.experiment.is_running(),
@@ -460,5 +467,6 @@ fn is_job_running(kind: JobKind, workspace: &Workspace, dialogs: &Dialogs) -> bo
         JobKind::Seeds => {
             workspace.session.runs.comparison.iter().any(Comparison::is_running_seeds)
         }
+        JobKind::Search => whiteboard.is_searching() && workspace.takes_moves(),
     }
 }

@@ -19,6 +19,7 @@ mod scenarios;
 mod serve;
 mod show;
 mod shrink;
+mod solve;
 mod why;
 
 use std::ffi::OsString;
@@ -68,7 +69,7 @@ pub(crate) enum Command {
         /// Print a full URL that begins with this one, not only the fragment from #s= on
         #[arg(long, value_name = "URL")]
         base: Option<String>,
-        /// Put the speaker notes into the link of a deck, where anyone who has it can read them
+        /// Put the speaker notes and the solutions of tasks into the link, where anyone who has it can read them
         #[arg(long, overrides_with = "no_notes")]
         notes: bool,
         /// Leave them out, which is the default

@@ -162,3 +162,36 @@ fn timeout_without_a_timer_shows_the_form() {
     let run = synod(&["run", "-"], "system = 'raft'\naction = [{ at = '1ms', do = 'timeout s4' }]");
     assert!(run.stderr.contains("timeout s4 election"), "{}", run.stderr);
 }
+
+#[test]
+fn reach_solves_a_task_or_says_how_far_it_has_looked() {
+    let solved = synod(&["reach", "#deck=challenges&slide=second-vote", "--json"], "")
+        .assert_status(0)
+        .json();
+    assert_eq!(solved["moves"].as_array().unwrap().len(), 2);
+    synod(&["run", solved["link"].as_str().unwrap()], "").assert_status(1);
+
+    let open = synod(&["reach", "#deck=challenges&slide=raft", "--tries", "500"], "");
+    let report = &open.assert_status(2).stdout;
+    assert!(report.contains("not within") && !report.contains("impossible"), "{report}");
+}
+
+#[test]
+fn run_plays_the_solution_and_link_leaves_it_out() {
+    let task = |solution: &str| {
+        format!(
+            "system = 'raft'\naction = [{{ at = '1us', do = 'whiteboard' }}, \
+             {{ when = 'immediately', ask = 'Task: Elect s2.', solution = ['{solution}'] }}, \
+             {{ when = 's2 leads', say = 'It leads.', pause = true }}]"
+        )
+    };
+    let (right, wrong) = (task("timeout s2 heard by all"), task("timeout s2 heard by s1"));
+    synod(&["run", "-"], &right).assert_status(0);
+    synod(&["run", "-"], &wrong).assert_status(2);
+    for (arguments, has_solution) in
+        [(&["link", "-"][..], false), (&["link", "-", "--notes"], true)]
+    {
+        let file = synod(&["show", synod(arguments, &right).stdout.trim()], "").stdout;
+        assert_eq!(file.contains("solution"), has_solution, "{file}");
+    }
+}

@@ -6,6 +6,8 @@ use std::path::{Path, PathBuf};
 use std::{env, fs, io};
 
 const DECKS: &str = "decks";
+/// The decks that need a part of the page which few others do. Their files come with that part.
+const DECKS_APART: [&str; 6] = ["challenges", "etcd", "multipaxos", "pbft", "redis", "registry"];
 const RETIRED: &str = "retired";
 const LESSONS: &str = "../javascript/lessons";
 
@@ -16,8 +18,14 @@ fn main() -> io::Result<()> {
     let out = PathBuf::from(env::var_os("OUT_DIR").expect("cargo sets it"));
     write_retired(&out)?;
     let mut plain = String::new();
-    for deck in entries(Path::new(DECKS))? {
-        plain += &deck_entry(&name(&deck.with_extension("")), &deck)?;
+    for file in entries(Path::new(DECKS))? {
+        let deck = name(&file.with_extension(""));
+        let entry = deck_entry(&deck, &file)?;
+        if DECKS_APART.contains(&deck.as_str()) {
+            fs::write(out.join(format!("deck_{deck}.rs")), format!("&[{entry}]"))?;
+        } else {
+            plain += &entry;
+        }
     }
     fs::write(out.join("decks.rs"), format!("&[{plain}]"))?;
     let [mut decks, mut outlines, mut others, mut titles] = [const { String::new() }; 4];

@@ -177,13 +177,15 @@ impl App {
         progress: JobProgress,
         fx: &mut Effects,
     ) -> bool {
-        let is_running = super::is_job_running(kind, &self.workspace, &self.dialogs);
+        let is_running =
+            super::is_job_running(kind, &self.workspace, &self.dialogs, &self.whiteboard);
         match (kind, &mut self.workspace.session.runs.comparison) {
             (JobKind::ModelCheck, _) if is_running => self.dialogs.model_check.update(progress),
             (JobKind::Experiment, _) if is_running => self.dialogs.experiment.update(progress),
             (JobKind::Seeds, Some(comparison)) if is_running => {
                 comparison.update_seeds(progress, fx);
             }
+            (JobKind::Search, _) if is_running => self.whiteboard.update_search(progress, fx),
             (JobKind::Checks, _) if is_running => {
                 let workspace = &mut self.workspace;
                 workspace.with_workbench(|it, workspace| it.update_checks(progress, workspace, fx));

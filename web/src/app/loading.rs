@@ -261,6 +261,10 @@ fn missing_systems(needed: Systems) -> Vec<Download> {
 fn needs(intent: &Intent, workspace: &Workspace) -> Needs {
     if *intent == Intent::of(PageAction::Speaker) || *intent == Intent::of(RunAction::Whiteboard) {
         Needs::Tools
+    } else if matches!(intent, Intent::Run(RunIntent::TryBug(_)))
+        || *intent == Intent::of(RunAction::TryBug)
+    {
+        Needs::ToolsAndSystems
     } else if let Intent::Do(action) = intent {
         Dialog::opened_by(*action, workspace).map_or(Needs::Nothing, |it| it.needs())
     } else if let Intent::Dialog(DialogIntent::LookUp(term)) = intent {

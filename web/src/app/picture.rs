@@ -58,13 +58,7 @@ pub(super) fn view(
         rules.map(|_| "has-rules"),
     );
     html! {
-        <div
-            {class}
-            id="stage"
-            tabindex="-1"
-            inert={is_card}
-            {ontouchend}
-        >
+        <div {class} id="stage" tabindex="-1" inert={is_card} {ontouchend}>
             // Keys apply only in a list of their own. They let a pane keep its observed elements.
             <>{ for runs.in_order().iter().map(|it| pane(it, overlay, workspace, callbacks)) }</>
             if runs.comparison.is_some() { { explanation(workspace, callbacks) } }
@@ -113,9 +107,7 @@ fn pane(pane: &Pane, overlay: &Html, workspace: &Workspace, callbacks: &Callback
                 if !has_tree && !workspace.is_home {
                     { logs(pane, &intent) }
                 }
-                if let Some(playground) = with_card {
-                    { selection_card::view(pane, playground) }
-                }
+                if let Some(playground) = with_card { { selection_card::view(pane, playground) } }
                 if let Some(grid) = &pane.table_room.grid {
                     { reserve_grid(grid, &data.panel_frame.scene) }
                 }
@@ -202,14 +194,7 @@ fn logs_with_room(pane: &Pane, intent: &Callback<Intent>) -> Html {
         let zoom = fit.percent.to_string();
         return html! { <div class="table-alone" data-zoom={zoom}>{ logs }</div> };
     }
-    html! {
-        <>
-            { logs }
-            if pane.table_room.log_width.is_some() {
-                { reserve_logs(&frame.scene) }
-            }
-        </>
-    }
+    html! { <>{ logs }if pane.table_room.log_width.is_some() { { reserve_logs(&frame.scene) } }</> }
 }
 
 /// Whether the slide names a lane for its strip. The key metrics would then distract from it.

@@ -4,7 +4,7 @@ use run_format::Arrangement;
 use yew::{AttrValue, Html, html};
 
 use super::{App, controls};
-use crate::features::caption::{Caption, CaptionText, diagnosis, why_button};
+use crate::features::caption::{Caption, diagnosis, why_button};
 use crate::features::deck::slide_counter;
 use crate::features::faults::selection;
 use crate::features::header::{Header, SimpleHeader, bug_badge};
@@ -77,9 +77,11 @@ impl App {
     /// The bar of the simple player.
     fn bar(&self) -> Html {
         let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
+        if let Some(bar) = self.whiteboard_part().and_then(|part| (part.bar)(self)) {
+            return bar;
+        }
         if workspace.playground().is_some() {
-            let own_bar = self.whiteboard_part().map(|part| part.bar);
-            return own_bar.unwrap_or(controls::loaded().playground_bar)(self);
+            return (controls::loaded().playground_bar)(self);
         }
         // The author, a verdict or an outcome has said why already.
         let is_told = workspace.pane().data.frame.is_told()
@@ -283,9 +285,13 @@ impl App {
 
     pub(super) fn caption(&self) -> Html {
         let workspace = &self.workspace;
+        let whiteboard = self.whiteboard_part();
+        if let Some(heading) = whiteboard.and_then(|part| (part.heading)(self)) {
+            return heading;
+        }
         let mut row = workspace.caption_row();
-        if let Some(question) = self.whiteboard_part().and_then(|part| (part.question)(self)) {
-            row.text = CaptionText::Move(question, view_model::Sentence::default());
+        if let Some(text) = whiteboard.and_then(|part| (part.caption)(self)) {
+            row.text = text;
         }
         let panes = workspace.session.runs.in_order();
         let frames: Vec<_> = panes.iter().map(|pane| pane.data.panel_frame.clone()).collect();

@@ -52,7 +52,9 @@ impl App {
                     } else {
                         { workspace.playgrounds.experiment(playground, pane).view(intent) }
                     }
-                    <div class="playground-actions">
+                    <div
+                        class="playground-actions"
+                    >
                         { self.playground_actions() }
                         { for own_buttons }
                         if !pane.has_selection() { { self.rules_button() } }

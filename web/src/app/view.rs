@@ -103,9 +103,12 @@ impl App {
         };
         let whiteboard = self.whiteboard_part();
         let additions = picture::Additions {
-            overlay: html! { <>{ overlay }{ whiteboard.map(|part| (part.overlay)(self)).unwrap_or_default() }</> },
+            overlay: html! {
+                <>{ overlay }{ whiteboard.map(|part| (part.overlay)(self)).unwrap_or_default() }</>
+            },
             side: whiteboard.map(|part| (part.side)(self)).unwrap_or_default(),
         };
+        let dialog = self.dialogs.open.as_ref();
         let has_strip = workspace.strips.main.is_some() && !is_playground && whiteboard.is_none();
         html! {
             <main {class}>
@@ -120,7 +123,7 @@ impl App {
                     { (player_part::loaded().caption)(self) }
                 }
                 { view(editor) }
-                { picture::view(workspace, self.dialogs.open.as_ref(), &additions, &self.callbacks) }
+                { picture::view(workspace, dialog, &additions, &self.callbacks) }
                 { view(listing) }
                 if let Some(part) = whiteboard { { (part.row)(self) } }
                 if shows_slider { { (controls::loaded().slider)(self) } }

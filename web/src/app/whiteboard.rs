@@ -1,13 +1,15 @@
 //! Puts the whiteboard into the page. Its code is in the part `tools`.
 
-use view_model::Sentence;
 use yew::{Html, html};
 
 use super::App;
+use crate::features::caption::CaptionText;
 use crate::features::playground::row::{Row, mode_switch};
 use crate::features::playground::sizes;
 use crate::pane::diagram::view::switch;
+use crate::ports::storage::StorageArea;
 use crate::tools::whiteboard::Whiteboard;
+use crate::tools::whiteboard::challenge::Challenge;
 use crate::ui::effect::Effects;
 use crate::ui::intent::{Intent, ToolAction, WhiteboardIntent};
 use crate::ui::widgets::button;
@@ -18,11 +20,15 @@ pub(super) struct Entries {
     pub(super) refresh: fn(&mut Whiteboard, &Workspace),
     pub(super) meaning_of: fn(&App, Intent) -> Option<Intent>,
     pub(super) handle: fn(&mut Whiteboard, WhiteboardIntent, &mut Workspace, &mut Effects),
-    pub(super) question: fn(&App) -> Option<Sentence>,
+    /// What the caption says in place of the run's own text.
+    pub(super) caption: fn(&App) -> Option<CaptionText>,
+    /// What a challenge has in place of the caption.
+    pub(super) heading: fn(&App) -> Option<Html>,
     pub(super) overlay: fn(&App) -> Html,
     pub(super) side: fn(&App) -> Html,
     pub(super) row: fn(&App) -> Html,
-    pub(super) bar: fn(&App) -> Html,
+    /// The bar of a playground or of a challenge.
+    pub(super) bar: fn(&App) -> Option<Html>,
 }
 
 /// `None` until that part has loaded.
@@ -31,14 +37,21 @@ fn entries() -> Option<&'static Entries> {
         tools,
         fn whiteboard_entries() -> &'static Entries {
             &Entries {
-                refresh: |board, workspace| board.refresh(workspace.pane()),
+                refresh: |board, workspace| {
+                    board.refresh(workspace.pane());
+                    board.follow_challenge(workspace, &StorageArea::Local);
+                },
                 meaning_of: |app, intent| app.whiteboard.meaning_of(intent, app.workspace.pane()),
                 handle: Whiteboard::handle,
-                question: |app| app.whiteboard.question(app.workspace.pane()),
+                caption: |app| app.whiteboard.caption(app.workspace.pane()),
+                heading: |app| {
+                    let challenge = Challenge::of(&app.workspace)?;
+                    Some(app.whiteboard.heading(&challenge, &app.callbacks.intent))
+                },
                 overlay: |app| app.whiteboard.overlay(app.workspace.pane(), &app.callbacks.intent),
-                side: |app| app.whiteboard.move_list(app.workspace.pane(), &app.callbacks.intent),
+                side: |app| app.whiteboard.side(&app.workspace, &app.callbacks.intent),
                 row: App::move_row,
-                bar: App::whiteboard_bar,
+                bar: |app| app.challenge_bar().or_else(|| app.whiteboard_bar()),
             }
         }
     )
@@ -55,21 +68,29 @@ impl App {
 
     fn move_row(&self) -> Html {
         // Every other frame has this button in its own bar.
-        let rules = if self.workspace.playground().is_some() {
-            self.rules_button()
-        } else {
-            Html::default()
-        };
-        self.whiteboard.row(self.workspace.pane(), rules, &self.callbacks.intent)
+        let rules =
+            if self.workspace.playground().is_some() || Challenge::of(&self.workspace).is_some() {
+                self.rules_button()
+            } else {
+                Html::default()
+            };
+        self.whiteboard.row(&self.workspace, rules, &self.callbacks.intent)
+    }
+
+    fn challenge_bar(&self) -> Option<Html> {
+        let challenge = Challenge::of(&self.workspace)?;
+        Some(self.whiteboard.challenge_bar(
+            &challenge,
+            self.way_to_header(),
+            &self.callbacks.intent,
+        ))
     }
 
     /// The bar of a playground that is on the whiteboard. It has nothing that needs a running clock.
-    fn whiteboard_bar(&self) -> Html {
+    fn whiteboard_bar(&self) -> Option<Html> {
         let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
-        let (Some(playground), pane) = (workspace.playground(), workspace.pane()) else {
-            return Html::default();
-        };
-        html! {
+        let (playground, pane) = (workspace.playground()?, workspace.pane());
+        Some(html! {
             <footer class="playground-bar is-whiteboard">
                 { mode_switch(pane, intent) }
                 { switch(workspace.arrangement(), intent) }
@@ -88,6 +109,6 @@ impl App {
                 />
                 { self.way_to_header() }
             </footer>
-        }
+        })
     }
 }

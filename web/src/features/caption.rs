@@ -33,8 +33,8 @@ const ANSWER_LENGTH_MAX: usize = 200;
 
 /// Whether an answer of the script may not fit a caption row of the usual height.
 pub(crate) fn has_long_answer(script: &[ScriptAction]) -> bool {
-    let is_too_long = |Solution { answer, hint, .. }: &Solution| {
-        ANSWER_LENGTH_MAX < answer.chars().count() || is_long(hint)
+    let is_too_long = |Solution { answer, hints, .. }: &Solution| {
+        ANSWER_LENGTH_MAX < answer.chars().count() || is_long(&hints.join(" "))
     };
     script.iter().any(|action| is_too_long(&action.solution))
 }
@@ -243,7 +243,9 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
                 }
                 { content(&row.text, &scenes, props.on_edit.clone()) }
                 { second_line(row, &props.intent) }
-                if let Some(text) = row.request.clone() { <p class="request">{ text }</p> }
+                if let Some(text) = row.request.clone() {
+                    <p class="request">{ text }</p>
+                }
                 if row.is_suspended { { suspension_badge() } }
                 if let Some(text) = &row.diagnosis {
                     { diagnosis(text, &props.intent) }
@@ -333,14 +335,7 @@ fn content(
                 </p>
             </>
         },
-        CaptionText::Move(result, refusals) => html! {
-            <>
-                <p class={classes!("headline", (result.chars().count() > ONE_LINE_MAX).then_some("is-wordy"))}>
-                    { spotlight::sentence(result, scenes[0]) }
-                </p>
-                <p class="refusals">{ spotlight::sentence(refusals, scenes[0]) }</p>
-            </>
-        },
+        CaptionText::Move(result, refusals) => move_lines(result, refusals, scenes[0]),
         CaptionText::Answer(experiment) => html! {
             <>
                 <p class="small-line">{ experiment.question }</p>
@@ -383,6 +378,22 @@ fn content(
                 }) }
             </div>
         },
+    }
+}
+
+fn move_lines(
+    result: &view_model::Sentence,
+    refusals: &view_model::Sentence,
+    scene: &Scene,
+) -> Html {
+    let is_wordy = ONE_LINE_MAX < result.chars().count();
+    html! {
+        <>
+            <p class={classes!("headline", is_wordy.then_some("is-wordy"))}>
+                { spotlight::sentence(result, scene) }
+            </p>
+            <p class="refusals">{ spotlight::sentence(refusals, scene) }</p>
+        </>
     }
 }
 
@@ -459,6 +470,9 @@ fn violation(violation: &Violation, props: &CaptionProps) -> Html {
     html! {
         <div class={classes!("violation", is_now.then_some("is-now"))} role="alert">
             <p tabindex="0">
+                if matches!(props.row.text, CaptionText::Attempt(..) | CaptionText::Question(_)) {
+                    { "On the way, but not the goal yet: " }
+                }
                 <b>
                     { violation_heading(report) }
                     <span class="violation-place">

@@ -100,6 +100,10 @@ impl OpenDeck {
         self.built_in.is_some()
     }
 
+    pub(crate) fn is(&self, built_in: &decks::BuiltIn) -> bool {
+        self.built_in == Some(built_in.name)
+    }
+
     pub(crate) fn slide(&self) -> &Slide {
         &self.deck.slides[self.index]
     }
@@ -223,12 +227,14 @@ impl OpenDeck {
         session.finish_planning(fx);
         let start = &session.runs.active.data.frame;
         self.stops = Counter::new(start);
+        // What comes before a challenge only sets it up.
+        let first = usize::from(runs.first.opens_with_challenge());
         self.own_suspension_us = runs.first.suspension.map(|suspension| suspension.at_us);
         self.first_stop = match start.stops.here {
             Some(_) => Some(0),
             None => start.stops.has_next().then_some(1),
         };
-        Self::seek(Moment::ScriptedStop(cursor.scripted_stop), session, fx);
+        Self::seek(Moment::ScriptedStop(cursor.scripted_stop.max(first)), session, fx);
     }
 
     /// Goes to a slide. The simple player begins at its first stop, where there is something to see.
@@ -326,7 +332,10 @@ pub(crate) fn enclosing_lesson(session: &Session) -> Option<(Deck, usize)> {
     let name = session.runs.scenario_name()?;
     let is_scenario =
         |slide: &Slide| matches!(&slide.content, Content::Scenario(it) if it.name == name);
-    let mut decks = decks::COURSE.iter().filter(|it| !it.has_code()).map(decks::BuiltIn::deck);
+    let mut decks = decks::COURSE
+        .iter()
+        .filter(|it| !it.has_code() && it.has_loaded())
+        .map(decks::BuiltIn::deck);
     let (slide, deck) = decks.find_map(|it| Some((it.slides.iter().position(is_scenario)?, it)))?;
     Some((deck, slide))
 }

@@ -1,13 +1,15 @@
 //! The parts of the home page that surround the live cluster: the introduction, the cards and the footer.
 
-use catalog::DEFAULT_SYSTEM;
 use catalog::home::{CARDS, Card, HEADING, Preview, SUMMARY, lesson_link};
-use yew::{Callback, Html, MouseEvent, Properties, function_component, html};
+use catalog::{DEFAULT_SYSTEM, challenges};
+use yew::{Callback, Html, Properties, function_component, html};
 
+use crate::features::deck::progress;
 use crate::ports::media::Theme;
 use crate::ports::shell;
+use crate::ports::storage::StorageArea;
 use crate::ui::intent::{Intent, PlaybackAction, RunIntent};
-use crate::ui::widgets::{never_empty, on_action, on_link, playground_link};
+use crate::ui::widgets::{never_empty, on_action, on_follow, playground_link};
 
 /// The title of the document, which `index.html` has too.
 pub(crate) const TITLE: &str = "Synod: a consensus cluster you can break";
@@ -76,14 +78,17 @@ pub(crate) struct CardsProps {
 /// The other ways in, each with a picture.
 #[function_component]
 pub(crate) fn Cards(CardsProps { theme, intent }: &CardsProps) -> Html {
+    let wins = progress::wins(&StorageArea::Local).len();
     let card = |card: &Card| {
+        let solved =
+            (card.link == challenges::LINK && 0 < wins).then(|| format!(": {wins} solved"));
         html! {
             <li>
                 <a class="home-card" href={card.link} onclick={on_follow(card.link, intent)}>
                     { preview(&card.preview, *theme) }
                     <b>{ card.question }</b>
                     { " " }
-                    <span>{ card.subject }</span>
+                    <span>{ card.subject }{ solved }</span>
                 </a>
             </li>
         }
@@ -97,11 +102,6 @@ pub(crate) fn Cards(CardsProps { theme, intent }: &CardsProps) -> Html {
 #[function_component]
 pub(crate) fn SiteFooter() -> Html {
     never_empty(shell::home_footer().unwrap_or_default())
-}
-
-fn on_follow(link: &str, intent: &Callback<Intent>) -> Callback<MouseEvent> {
-    let link = link.to_owned();
-    on_link(intent, move || Intent::Run(RunIntent::Open(link.clone())))
 }
 
 fn preview(preview: &Preview, theme: Theme) -> Html {

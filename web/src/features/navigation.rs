@@ -70,7 +70,10 @@ impl Navigation {
 
     /// Whether this is the last stop of a bug's example, or of the same faults with the rule.
     fn ends_example(&self) -> bool {
-        matches!(self.main, Some((Action::Run(RunAction::WithRule | RunAction::TryBug), _)))
+        matches!(
+            self.main,
+            Some((Action::Run(RunAction::WithRule | RunAction::TryBug | RunAction::BugExample), _))
+        )
     }
 
     /// The main button. It stays one element while its action changes, so that it keeps the focus.

@@ -96,7 +96,11 @@ impl RulesPanel {
         }
         let has_moved = same_run.as_ref().is_none_or(|earlier| earlier.moves != cue.moves);
         // A node stays selected after it is crashed, and the caption then goes on to others.
-        let earlier_selection = same_run.and_then(|earlier| earlier.selected);
+        let earlier_selection = match same_run {
+            Some(earlier) => earlier.selected,
+            // The node that has made a move is still selected, but the panel opens for its caption.
+            None => cue.selected.filter(|_| pane.run.simulation.is_on_whiteboard()),
+        };
         let newly_selected = cue.selected.filter(|node| Some(*node) != earlier_selection);
         if has_moved || newly_selected.is_some() {
             self.chosen = None;

@@ -264,6 +264,10 @@ impl Session {
     fn halts_at(&self, reason: StopReason) -> bool {
         match reason {
             StopReason::ScriptedStop => true,
+            // Only its goal ends a task.
+            StopReason::Violation if self.runs.stops().task_state() == Some(TaskState::Open) => {
+                false
+            }
             StopReason::Violation
                 if self.is_free()
                     && self.runs.active.run.simulation.is_last_violation_expected() =>

@@ -3,23 +3,30 @@
 //! This file has the move that is being composed. A finished move is a command like any other, so
 //! Undo, links and slides need nothing from here.
 
+mod author;
+pub(crate) mod challenge;
+mod help;
 pub(crate) mod lists;
 pub(crate) mod overlay;
 pub(crate) mod row;
 #[cfg(test)]
 mod tests;
 
+use catalog::challenges::{Purpose, SearchProgress, SearchRequest};
+use catalog::job::{JobProgress, Request};
 use playback::{ListedMove, Seek};
-use protocol::{NodeId, NodeSet};
+use run_format::SavedRun;
 use scene::ActorId;
 use system_api::whiteboard::{Hearers, LateMessage, Offer, Options, move_text};
+use system_api::whiteboard::{NodeId, NodeSet};
 use view_model::{Frame, Selection, Sentence, Verbs};
 
 use crate::base::ByAddress;
+use crate::features::caption::CaptionText;
 use crate::features::faults::selection::SELECTION_BUTTONS;
 use crate::pane::Pane;
 use crate::session::intervention::Intervention;
-use crate::ui::effect::{Effect, Effects};
+use crate::ui::effect::{Effect, Effects, JobKind};
 use crate::ui::intent::{Intent, PageAction, ViewIntent, WhiteboardIntent};
 use crate::workspace::Workspace;
 
@@ -36,6 +43,10 @@ pub(crate) struct Whiteboard {
     late: Vec<LateMessage>,
     moves: Vec<ListedMove>,
     draft: Option<Draft>,
+    help: help::Help,
+    form: author::Form,
+    /// The search for a solution. It ends with the next move.
+    search: Option<SearchProgress>,
 }
 
 /// A move that is yet to be sent.
@@ -67,10 +78,39 @@ impl Whiteboard {
         for offer in &mut self.offers {
             offer.audience = offer.audience.intersection(shown);
         }
+        let script = pane.run.simulation.script();
         self.late = board.late_messages();
+        self.late.retain(|late| script.offers(&format!("send {}", late.name)));
+        let step = pane.position().step;
+        if self.read_for.as_ref().is_some_and(|(frame, _)| frame.position.step != step) {
+            self.search = None;
+        }
         self.moves = board.moves();
         self.draft.take_if(|draft| !self.offers.contains(&draft.offer));
         self.read_for = Some(state);
+    }
+
+    pub(crate) fn is_searching(&self) -> bool {
+        self.search.as_ref().is_some_and(|progress| !progress.is_finished)
+    }
+
+    fn start_search(&mut self, run: &SavedRun, purpose: Purpose, fx: &mut Effects) {
+        self.search = Some(SearchProgress::default());
+        fx.push(Effect::StartJob(
+            JobKind::Search,
+            Request::Search(SearchRequest::new(run, purpose)),
+        ));
+    }
+
+    pub(crate) fn update_search(&mut self, progress: JobProgress, fx: &mut Effects) {
+        match progress {
+            JobProgress::Search(progress) => self.search = Some(progress),
+            JobProgress::Failed(error) => {
+                self.search = None;
+                fx.notify(error);
+            }
+            JobProgress::ModelCheck(_) | JobProgress::Batch(_) | JobProgress::Checks { .. } => {}
+        }
     }
 
     /// What an input means while a move is composed: a node is ticked and not selected, and Escape
@@ -107,6 +147,10 @@ impl Whiteboard {
         match (intent, &mut self.draft) {
             (WhiteboardIntent::Choose(label), _) => self.choose(&label, workspace, fx),
             (WhiteboardIntent::GoTo(step), _) => workspace.session.seek(Seek::AfterStep(step), fx),
+            (WhiteboardIntent::Challenge(intent), _) => {
+                self.handle_challenge(intent, workspace, fx);
+            }
+            (WhiteboardIntent::Author(intent), _) => self.handle_author(intent, workspace, fx),
             (_, None) => {}
             (WhiteboardIntent::Toggle(id), Some(draft)) => {
                 if !draft.hearers.insert(NodeId(id)) {
@@ -135,6 +179,9 @@ impl Whiteboard {
         };
         // The hearers are ticked in the picture that the move before it leaves.
         workspace.session.finish_move(fx);
+        if challenge::Challenge::of(workspace).is_some_and(|challenge| challenge.is_solved) {
+            return;
+        }
         let draft = Draft {
             hearers: offer.audience.without(offer.left_out),
             text: workspace.pane().run.simulation.whiteboard().example().to_owned(),
@@ -162,8 +209,24 @@ impl Whiteboard {
         }
     }
 
+    /// What the caption says while a move is composed, and before the first one.
+    pub(crate) fn caption(&self, pane: &Pane) -> Option<CaptionText> {
+        if let Some(question) = self.question(pane) {
+            return Some(CaptionText::Move(question, Sentence::default()));
+        }
+        // Whoever follows a figure of the paper has to know this before it is too late.
+        let unlike_paper = pane.run.system.system.spec().whiteboard.unlike_paper;
+        let is_switched =
+            pane.run.saved.script.is_empty() && pane.run.simulation.playground().is_some();
+        (is_switched && self.moves.is_empty() && !unlike_paper.is_empty()).then(|| {
+            let remark =
+                format!("This run has {unlike_paper}. For the paper's protocol, press Start over.");
+            CaptionText::Move(pane.data.frame.narration.headline.clone(), remark.into())
+        })
+    }
+
     /// What the caption asks while a move is composed.
-    pub(crate) fn question(&self, pane: &Pane) -> Option<Sentence> {
+    fn question(&self, pane: &Pane) -> Option<Sentence> {
         let draft = self.draft.as_ref()?;
         let example = pane.run.simulation.whiteboard().example();
         let mut question = if draft.text == example || !draft.asks_for_value() {

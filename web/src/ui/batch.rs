@@ -30,7 +30,7 @@ impl<B: Batch> BatchProgress<B> {
         match update {
             JobProgress::Batch(outcomes) => next.outcomes.extend(outcomes),
             JobProgress::Failed(error) => return Err(error),
-            JobProgress::ModelCheck(_) | JobProgress::Checks { .. } => {
+            JobProgress::ModelCheck(_) | JobProgress::Search(_) | JobProgress::Checks { .. } => {
                 unreachable!("the worker of a batch runs no other job")
             }
         }

@@ -66,6 +66,7 @@ pub(crate) enum JobKind {
     Experiment,
     Seeds,
     Checks,
+    Search,
 }
 
 /// Derived data. It is recomputed once per message, however many reducers invalidate it.

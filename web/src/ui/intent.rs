@@ -36,7 +36,7 @@ pub(crate) use self::run::{RunAction, RunIntent};
 pub(crate) use self::table::{ActionInfo, HelpSection, action_info, action_rows};
 pub(crate) use self::version::VersionIntent;
 pub(crate) use self::view::{LaneInterval, MainView, Tab, ViewAction, ViewIntent, WhyIntent};
-pub(crate) use self::whiteboard::WhiteboardIntent;
+pub(crate) use self::whiteboard::{AuthorIntent, ChallengeIntent, WhiteboardIntent};
 pub(crate) use self::workbench::{Code, Panel, WorkbenchIntent};
 use crate::base::Direction;
 use crate::ports::keyboard::{Focus, KeyPress};
@@ -131,6 +131,9 @@ impl Intent {
                         | PlaygroundIntent::AddCandidate
                 )
                 | Self::Comparison(ComparisonIntent::Mirror(_))
+                | Self::Whiteboard(WhiteboardIntent::Author(
+                    AuthorIntent::Edit(..) | AuthorIntent::ToggleSearch | AuthorIntent::Make
+                ))
                 | Self::Do(
                     Action::Page(PageAction::WaitAtStops | PageAction::Theme)
                         | Action::Playback(NextKeyEvent | PreviousKeyEvent)

@@ -94,6 +94,12 @@ pub(crate) fn on_link(
     })
 }
 
+/// The click on a link to this fragment of the page.
+pub(crate) fn on_follow(link: &str, intent: &Callback<Intent>) -> Callback<MouseEvent> {
+    let link = link.to_owned();
+    on_link(intent, move || Intent::Run(super::intent::RunIntent::Open(link.clone())))
+}
+
 /// A button whose label, tooltip and shortcut come from the intent table.
 pub(crate) fn button(
     action: impl Into<Action>,

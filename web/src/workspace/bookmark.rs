@@ -10,6 +10,7 @@ use super::links::PageLinks;
 use crate::base::ByAddress;
 use crate::pane::run::Run;
 use crate::ports::address::AddressState;
+use crate::ui::intent::SpeakerNotes;
 
 /// Replaces the link of a run that is too long for one. The tab's storage then holds its file.
 pub(crate) const RUN_IN_STORAGE: &str = "run=file";
@@ -57,10 +58,15 @@ impl Workspace {
 }
 
 impl Bookmark {
-    /// The fragment of a link to the runs, with their digests and the view options.
+    /// The fragment of a link to the runs, with their digests and the view options. An address gets
+    /// copied, so it has no solution of a task.
     pub(crate) fn fragment(&self, links: &PageLinks) -> String {
         let (first, second) = &self.runs;
-        format!("#{}{}", links.encoder.to_runs(first, second.as_ref()), self.options.encode())
+        format!(
+            "#{}{}",
+            links.encoder.to_runs(&first.without_solutions(), second.as_ref()),
+            self.options.encode()
+        )
     }
 
     /// The fragment without the digests, which take a replay.
@@ -104,11 +110,17 @@ impl Bookmark {
     }
 
     /// The fragment of the runs in full for someone else, unless they are too long for a link.
-    pub(crate) fn shared_fragment(&self, active: &Run, links: &PageLinks) -> Option<String> {
+    pub(crate) fn shared_fragment(
+        &self,
+        active: &Run,
+        links: &PageLinks,
+        notes: SpeakerNotes,
+    ) -> Option<String> {
         // The recipient of a link is not the one who is giving the talk.
         let options = LinkOptions { lecture: false, ..self.options };
         let (first, second) = &self.runs;
-        let runs = links.encoder.to_runs(first, second.as_ref());
+        let for_class = (notes == SpeakerNotes::Omitted).then(|| first.without_solutions());
+        let runs = links.encoder.to_runs(for_class.as_ref().unwrap_or(first), second.as_ref());
         let fits = fits_in_link(&runs) && !active.is_code_too_long_for_link();
         fits.then(|| format!("#{runs}{}", options.encode()))
     }

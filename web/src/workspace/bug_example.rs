@@ -1,10 +1,12 @@
-//! The ways between the example of a bug, the same faults with the rule, and the playground with
+//! The ways between the example of a bug, the same faults with the rule, and the challenge with
 //! that bug.
 
 #[cfg(test)]
 mod tests;
 
-use catalog::decks::Runs;
+use catalog::challenges;
+use catalog::decks::{CHALLENGES, Runs};
+use system_api::ThumbnailView;
 use view_model::Bug;
 
 use super::Workspace;
@@ -61,12 +63,16 @@ impl Workspace {
         }
     }
 
-    /// Opens the playground of the open system with this bug.
+    /// Opens the challenge of a bug of the open system.
     pub(super) fn try_bug(&mut self, bug: &Bug, fx: &mut Effects) {
-        let start = catalog::playground::start_with_bug(self.pane().run.system, bug);
-        let result = start.and_then(|saved| self.enter_playground(saved, fx));
-        fx.report(result);
-        // The playground of a phone has no room for them.
-        self.view.rules.is_open &= !(self.view.is_narrow)();
+        let system = self.pane().run.system;
+        if let Some(level) = challenges::level(system, bug) {
+            self.open_built_in_deck(CHALLENGES.name, fx);
+            self.enter_slide(level, fx);
+        } else if let Some(first) = fx.report(challenges::of_bug(system, bug)) {
+            self.start_scenario(Runs { first, second: None, view: ThumbnailView::Tree }, fx);
+        }
+        // The challenge names the missing rule itself, and needs their room for the moves.
+        self.view.rules.is_open = false;
     }
 }

@@ -122,6 +122,14 @@ impl Captions<'_> {
             }
             _ => CaptionText::choose(self.session, self.deck, self.quiz.verdict()),
         };
+        // The heading of a challenge keeps its goal, so a screen reader gets the move.
+        if let CaptionText::Question(_) = text
+            && is_on_whiteboard
+            && self.pane.run.simulation.script().has_attempt()
+        {
+            let narration = &self.pane.data.frame.narration;
+            return CaptionText::Move(narration.headline.clone(), narration.detail.clone());
+        }
         if let CaptionText::Event(narration) = &text
             && is_on_whiteboard
         {

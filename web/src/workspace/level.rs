@@ -22,7 +22,7 @@ impl Workspace {
         // An exercise needs its timeline.
         let level = if self.has_editor() {
             Level::AllControls
-        } else if self.environment.is_embedded() || self.session.is_free() {
+        } else if self.environment.is_embedded() || self.session.is_free() || self.is_challenge() {
             Level::Simple
         } else if self.has_stops() {
             self.environment.preferred_level
@@ -30,6 +30,14 @@ impl Workspace {
             Level::AllControls
         };
         self.view.set_level(level, fx);
+    }
+
+    /// Only the simple player has the buttons of a challenge.
+    fn is_challenge(&self) -> bool {
+        match &self.deck {
+            Some(deck) => deck.is(catalog::decks::CHALLENGES),
+            None => self.pane().run.saved.opens_with_challenge(),
+        }
     }
 
     /// Whether the code of the run can be edited beside it.

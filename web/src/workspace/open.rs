@@ -93,6 +93,14 @@ impl Workspace {
 
     /// Starts the active run again, without the user's interventions.
     pub(crate) fn restart(&mut self, restart: &Restart, fx: &mut Effects) {
+        // With another bug or other settings, its goal would be won by something else.
+        let has_fixed_rules = self.takes_moves()
+            && self.pane().run.saved.script.iter().any(|action| !action.solution.moves.is_empty());
+        if has_fixed_rules && matches!(restart, Restart::Settings(_) | Restart::Bug(_)) {
+            return fx.notify(
+                "A challenge keeps its bug and its settings. A playground lets you change them",
+            );
+        }
         let saved = match restart.of(self.pane()) {
             Ok(saved) => saved,
             Err(error) => return restart.report(error, &self.pane().data.settings, fx),

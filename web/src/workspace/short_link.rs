@@ -76,7 +76,7 @@ impl Linker<'_> {
             return Some(self.link("", Opens::Home));
         }
         let in_deck = self.deck.and_then(|deck| self.link_to_slide(deck, bookmark, notes));
-        in_deck.or_else(|| self.link_without_deck(bookmark))
+        in_deck.or_else(|| self.link_without_deck(bookmark, notes))
     }
 
     /// The same for a QR code. The shorter its link, the further away it scans, so a run leaves
@@ -91,7 +91,7 @@ impl Linker<'_> {
         if link.opens != Opens::OwnDeck || is_card {
             return Some(link);
         }
-        let alone = self.link_without_deck(bookmark);
+        let alone = self.link_without_deck(bookmark, notes);
         Some(alone.filter(|alone| alone.url.len() < link.url.len()).unwrap_or(link))
     }
 
@@ -153,13 +153,13 @@ impl Linker<'_> {
         self.link_into(deck, &format!("{slide}{moment}{options}"), notes)
     }
 
-    fn link_without_deck(&self, bookmark: &Bookmark) -> Option<ShortLink> {
+    fn link_without_deck(&self, bookmark: &Bookmark, notes: SpeakerNotes) -> Option<ShortLink> {
         if let Some(deck) = self.deck.filter(|deck| deck.card().is_some()) {
             let url = self.links.deck_url(&deck.deck.excerpt(deck.index), SpeakerNotes::Omitted)?;
             return Some(ShortLink { url, opens: Opens::Alone });
         }
         self.link_to_exercise(bookmark).or_else(|| self.link_to_scenario(bookmark)).or_else(|| {
-            let fragment = bookmark.shared_fragment(&self.pane.run, self.links)?;
+            let fragment = bookmark.shared_fragment(&self.pane.run, self.links, notes)?;
             Some(self.link(&fragment, Opens::Alone))
         })
     }

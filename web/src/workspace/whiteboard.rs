@@ -1,6 +1,7 @@
 //! Switches between the running clock and the whiteboard, and pages through the moves.
 
 use playback::Seek;
+use run_format::Arrangement;
 
 use super::Workspace;
 use crate::session::player::Mode;
@@ -23,6 +24,10 @@ impl Workspace {
             self.session.play();
         } else {
             self.session.inject("whiteboard", fx);
+            // The list of moves takes the room of a second view.
+            if self.arrangement() == Arrangement::Both {
+                self.arrange(Arrangement::Cluster);
+            }
         }
     }
 

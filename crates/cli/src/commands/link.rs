@@ -8,7 +8,7 @@ use run_format::link;
 use crate::base::Failure;
 use crate::input::source::{Content, Input, Source};
 
-/// Whether the link of a deck has its speaker notes.
+/// Whether a link has the speaker notes and the solutions of tasks.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Notes {
     Keep,
@@ -27,6 +27,12 @@ pub(crate) fn link(
             Notes::Keep => Input::Deck(deck).link()?,
             Notes::Omit => Input::Deck(decks::for_audience(&deck)).link()?,
         },
+        Content::Input(Input::Runs(mut runs)) if runs.0.has_solution() => {
+            if notes == Notes::Omit {
+                runs.0 = runs.0.without_solutions();
+            }
+            Input::Runs(runs).link()?
+        }
         Content::Input(Input::Runs(_)) | Content::StudentCopy(_) if notes == Notes::Keep => {
             return Err(Failure::Input("Only a deck has speaker notes. Remove --notes".to_owned()));
         }

@@ -1,4 +1,4 @@
-//! `synod reach`: says whether a given state can occur.
+//! `synod reach`: says whether a given state can occur, or the goal of a task can be reached.
 
 use std::ffi::OsString;
 use std::io::Write;
@@ -6,31 +6,35 @@ use std::io::Write;
 use serde_json::json;
 use system_api::Verdict;
 
-use super::fates;
+use super::{fates, solve};
 use crate::base::Failure;
 use crate::input::source;
 use crate::output;
 
-/// Say whether given logs or acceptors can occur
+/// Say whether given logs or acceptors can occur, or solve a task
 ///
 /// Prints the verdict, and then the reason, or a history with the link to its scenario. For logs that
 /// can occur, it also says whether each entry is safe, at risk or lost. The search knows the
 /// algorithms as their papers have them: Raft with fixed members and without no-ops, and Paxos with
 /// the quorum sizes of the run.
 ///
-/// The exit status is 0 if the state can occur, 1 if it cannot, and 2 if that is unknown.
+/// For a run with a task on the whiteboard, it prints the fewest moves that reach the goal, and a link.
+///
+/// The exit status is 0 if the state can occur or the goal can be reached, 1 if it cannot, and 2 if that is unknown.
 #[derive(clap::Args)]
 pub(crate) struct Options {
-    /// A file or a link with the setting `logs` or `accepted`
+    /// A file or a link with the setting `logs` or `accepted`, or with a task
     run: OsString,
-    /// Print the verdict as JSON
-    #[arg(long)]
-    json: bool,
+    #[command(flatten)]
+    search: solve::Options,
 }
 
 /// Prints the verdict, and returns the exit status.
 pub(crate) fn reach(options: &Options, out: &mut dyn Write) -> Result<u8, Failure> {
     let saved = source::open_given_state(&options.run)?;
+    if saved.script.iter().any(run_format::Action::is_task) && saved.may_use_whiteboard() {
+        return solve::solve(&saved, &options.search, out);
+    }
     let system = catalog::require_system(&saved.system).map_err(Failure::Input)?.system;
     let verdict = Verdict::of(system, &saved).map_err(|error| Failure::Input(error.to_string()))?;
     let (Some(verdict), Some(given)) = (verdict, system.spec().given_state) else {
@@ -54,7 +58,7 @@ pub(crate) fn reach(options: &Options, out: &mut dyn Write) -> Result<u8, Failur
     let linked = scenario.map_or(&saved, |scenario| scenario);
     let link = source::link(linked).filter(|_| catalog::open(linked).is_ok());
     let entries = fates::entries(system, &saved, &verdict);
-    if options.json {
+    if options.search.json {
         let report = json!({ "verdict": name, "reason": verdict.detail(), "history": history, "entries": fates::to_json(&entries), "link": link });
         output::json(&report, out)?;
         return Ok(status);

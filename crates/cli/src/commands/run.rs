@@ -46,7 +46,7 @@ pub(super) struct CommonOptions {
 ///
 /// A setting or an action that does not do what it seems to gets a warning. If a part of the script
 /// does not happen, the run has no verdict, and the exit status is 2. It is 1 if the violation that
-/// `expect` names does not happen.
+/// `expect` names does not happen. The `solution` of a task is played too, and has to reach its goal.
 ///
 /// For a deck it plays every slide and lists its stops. The exit status is then 1 if a slide
 /// does not go as planned.
@@ -221,7 +221,7 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
         source: None,
         misstep: None,
         spreads: seeds.map(|seeds| (seeds, spreads(&saved, until_us, seeds))),
-        link: source::link(&final_run),
+        link: source::link(&final_run.without_solutions()),
         saved: final_run,
         stopped_at,
     };
@@ -279,7 +279,10 @@ fn verdict(
             Some(limit) => {
                 RunVerdict::NoVerdict(format!("The run reached the {limit} memory limit"))
             }
-            None => RunVerdict::of(sim, written, frame),
+            None => match catalog::decks::tasks::fault_of_solution(written) {
+                Some(reason) => RunVerdict::NoVerdict(reason),
+                None => RunVerdict::of(sim, written, frame),
+            },
         };
     };
     // Code that needs something that Synod lacks has not failed, nor has code whose problem throws.

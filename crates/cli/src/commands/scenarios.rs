@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use catalog::decks::{self, BuiltIn, COURSE};
+use catalog::decks::{self, BuiltIn};
 use run_format::deck::Content;
 
 use crate::base::Failure;
@@ -24,7 +24,7 @@ fn list_scenarios(out: &mut dyn Write) -> io::Result<()> {
         writeln!(out, "{:<20} {}", scenario.slug, title.unwrap_or_default())?;
     }
     // Programs take each line of the output for a scenario.
-    let names: Vec<&str> = COURSE.iter().map(|deck| deck.name).collect();
+    let names: Vec<&str> = decks::all().map(|deck| deck.name).collect();
     let hint = format!("`synod scenarios DECK` lists the runs of a deck: {}.", names.join(", "));
     // A closed standard error does not spoil the list.
     drop(writeln!(io::stderr(), "\n{hint}"));

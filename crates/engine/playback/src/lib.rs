@@ -19,6 +19,7 @@
 //! | `present` | drives a simulation for a talk: [`Pace`], and [`record`] for an author's faults |
 //! | `explain` | tests causes, and finds the [`first_difference`] of two runs |
 //! | `simulation` | holds a timeline with the state of its observers |
+//! | `solver` | searches for the moves that solve a task: [`Solver`] |
 //! | `write` | [`trace`], [`history`], and a run as a scenario |
 //! | `views` | the frame, the picture and the inspector, as plain data |
 //! | `story` | the script, stops, faults, consequences and captions |
@@ -81,6 +82,7 @@ mod input;
 mod observe;
 mod present;
 mod simulation;
+mod solver;
 mod story;
 #[cfg(test)]
 mod test_support;
@@ -108,6 +110,7 @@ pub use present::move_pace::MovePace;
 pub use present::pace::{AtStops, Pace, PairedRun};
 pub use present::recording::{generated_stop, record};
 pub use simulation::{Meaning, Simulation};
+pub use solver::Solver;
 pub use story::faults::{Faults, MemberChange};
 pub use story::narration::Captions;
 pub use story::script::ScriptProgress;

@@ -20,6 +20,7 @@ use crate::input::control::{
 use crate::input::error::{OpenError, Refused};
 use crate::input::single_commands;
 use crate::observe::request::Request;
+use crate::solver::Solver;
 use crate::story::faults::Faults;
 use crate::story::narration::{Captions, LookAhead, Narrator, way_to_stop};
 use crate::story::script::ScriptProgress;
@@ -150,6 +151,11 @@ impl Simulation {
     /// The moves that were made, and those that can be made at the playhead.
     pub const fn whiteboard(&self) -> Whiteboard<'_> {
         Whiteboard::of(&self.timeline)
+    }
+
+    /// A search for the moves that solve the open task from the playhead, if that is on the whiteboard.
+    pub fn solver(&self) -> Option<Solver> {
+        Solver::new(&self.timeline, self.whiteboard().requests())
     }
 
     /// The metrics of the run.
@@ -474,7 +480,13 @@ impl Simulation {
         let mut restarted = NodeSet::default();
         self.timeline.finish_move();
         let at = self.timeline.time_of_command();
-        for command in Command::read_all(&self.timeline.playhead().run, at, text)? {
+        let commands = Command::read_all(&self.timeline.playhead().run, at, text)?;
+        if let Some(Command { text, .. }) =
+            commands.iter().find(|it| !self.script().offers(&it.text))
+        {
+            return Err(Refused(format!("“{text}” is not one of the moves of this challenge")));
+        }
+        for command in commands {
             self.timeline.prepare_for_command();
             let choice = command.parsed.choice();
             let suspends = match meaning {

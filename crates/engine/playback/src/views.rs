@@ -21,7 +21,7 @@ pub(crate) mod step_records;
 pub(crate) mod tables;
 mod traffic;
 pub(crate) mod waiting;
-mod whiteboard;
+pub(crate) mod whiteboard;
 
 pub use self::fate::Fate;
 pub use self::inspect::Inspector;

@@ -7,7 +7,9 @@ use std::fmt;
 
 use sim::delay::{Delay, DelayError};
 
-use super::solution::{ANSWER_MAX, CHOICE_MAX, CHOICES_MAX, CHOICES_MIN};
+use super::solution::{
+    ANSWER_MAX, CHOICE_MAX, CHOICES_MAX, CHOICES_MIN, COMMANDS_MAX, HINTS_MAX, Solution,
+};
 use super::{
     Action, Expect, Intervention, Program, RecordedDigest, SavedRun, Setting, Suspension, Trigger,
 };
@@ -98,8 +100,12 @@ pub enum RunField {
     Choices(usize),
     /// An action, and one of its choices.
     Choice(usize, usize),
-    /// The hint of an action.
+    /// The hints of an action.
     Hint(usize),
+    /// The commands that solve the task of an action.
+    Solution(usize),
+    /// The moves that the task of an action offers.
+    Moves(usize),
     /// Whether an action reveals an answer.
     Reveal(usize),
     /// The interventions as a whole.
@@ -175,7 +181,7 @@ pub enum Problem {
     /// An answer or choices belong to no question.
     #[error("needs a question; add `ask` to this action")]
     NoQuestion,
-    /// A hint belongs to no task.
+    /// A hint, a solution or a list of moves belongs to no task.
     #[error("needs a task; start `ask` with \"Task: \"")]
     NoTask,
     /// A task has choices.
@@ -316,11 +322,21 @@ fn check_action(index: usize, action: &Action) -> Result<(), ValidationError> {
     RunField::ActionQuestion(index)
         .require(!(has_command && has_question), Problem::QuestionWithCommand)?;
     check_text(RunField::ActionQuestion(index), &action.question, TEXT_MAX)?;
-    let (answer, hint) = (&action.solution.answer, &action.solution.hint);
+    let Solution { answer, hints, commands, moves, .. } = &action.solution;
     RunField::Answer(index).require(answer.is_empty() || has_question, Problem::NoQuestion)?;
     check_text(RunField::Answer(index), answer, ANSWER_MAX)?;
-    RunField::Hint(index).require(hint.is_empty() || action.is_task(), Problem::NoTask)?;
-    check_text(RunField::Hint(index), hint, TEXT_MAX)?;
+    for (field, texts, count_max) in [
+        (RunField::Hint(index), hints, HINTS_MAX),
+        (RunField::Solution(index), commands, COMMANDS_MAX),
+        (RunField::Moves(index), moves, COMMANDS_MAX),
+    ] {
+        field.require(texts.is_empty() || action.is_task(), Problem::NoTask)?;
+        check_count(field, texts.len(), count_max)?;
+        for text in texts {
+            field.require(!text.is_empty(), Problem::Empty)?;
+            check_text(field, text, TEXT_MAX)?;
+        }
+    }
     RunField::Reveal(index)
         .require(!(has_question && action.solution.reveals), Problem::QuestionWithReveal)?;
     check_choices(index, action)
@@ -463,6 +479,8 @@ impl fmt::Display for RunField {
             Self::Choices(index) => write!(f, "choices of action {}", index + 1),
             Self::Choice(index, n) => write!(f, "choice {} of action {}", n + 1, index + 1),
             Self::Hint(index) => write!(f, "hint of action {}", index + 1),
+            Self::Solution(index) => write!(f, "solution of action {}", index + 1),
+            Self::Moves(index) => write!(f, "moves of action {}", index + 1),
             Self::Reveal(index) => write!(f, "reveal of action {}", index + 1),
             Self::Interventions => f.write_str("interventions"),
             Self::Intervention(index) => write!(f, "intervention {}", index + 1),

@@ -37,11 +37,12 @@ pub struct Deck {
 }
 
 impl Deck {
-    /// The copy that an audience gets, which has no speaker notes.
+    /// The copy that an audience gets, which has no speaker notes and no solutions.
     #[must_use]
     pub fn for_audience(mut self) -> Self {
         for slide in &mut self.slides {
             slide.notes.clear();
+            slide.own_runs_mut().for_each(|run| *run = run.without_solutions());
         }
         self
     }

@@ -101,6 +101,25 @@ impl SavedRun {
             || self.script.iter().map(Action::command).chain(entered).any(may_use_whiteboard)
     }
 
+    /// Whether its first stop is a task on the whiteboard. What comes before only sets that up.
+    pub fn opens_with_challenge(&self) -> bool {
+        let first_stop = self.script.iter().find(|action| action.is_stop());
+        first_stop.is_some_and(Action::is_task) && self.may_use_whiteboard()
+    }
+
+    /// Whether a task has the commands that solve it.
+    pub fn has_solution(&self) -> bool {
+        self.script.iter().any(|action| !action.solution.commands.is_empty())
+    }
+
+    /// The copy for a class, which lacks those commands.
+    #[must_use]
+    pub fn without_solutions(&self) -> Self {
+        let mut copy = self.clone();
+        copy.script.iter_mut().for_each(|action| action.solution.commands.clear());
+        copy
+    }
+
     /// Marks every action as generated, except the scripted stops at these times.
     pub fn mark_generated(&mut self, written_us: &[u64]) {
         for action in &mut self.script {
@@ -257,7 +276,7 @@ pub struct Action {
     /// A question about what comes next, at most 200 characters; may be empty. An action with a
     /// question has no command, so that the run pauses before the answer.
     pub question: String,
-    /// The answer, the choices and the hint of the question.
+    /// The answer and the choices of the question, or the hints and the solution of the task.
     pub solution: Solution,
     /// The `focus` of this stop, and the `hide` from this action on.
     pub presentation: Presentation,
@@ -347,6 +366,14 @@ impl Action {
         if self.is_generated() { names.substitute(&self.caption) } else { self.caption.clone() }
     }
 
+    /// Its question as it is shown. Readers know a task as a challenge.
+    pub fn shown_question(&self) -> String {
+        match self.question.strip_prefix(Self::TASK_PREFIX) {
+            Some(task) => format!("Challenge: {task}"),
+            None => self.question.clone(),
+        }
+    }
+
     /// Whether Synod has written it, or it comes from a lesson.
     pub fn is_generated(&self) -> bool {
         self.authorship == Authorship::Generated
@@ -383,7 +410,7 @@ impl Action {
         self.scripted_stop || !self.question.is_empty() || self.solution.reveals
     }
 
-    /// Whether the action is an exercise: the reader acts, and the next stop confirms it.
+    /// Whether the action is a task: the reader acts, and the next stop confirms it.
     /// The file format marks that with a prefix of the question.
     pub fn is_task(&self) -> bool {
         self.question.starts_with(Self::TASK_PREFIX)
@@ -404,6 +431,14 @@ impl Trigger {
     pub const IMMEDIATELY: &str = "immediately";
     /// The condition of an action that waits for an invariant violation.
     pub const VIOLATION: &str = "invariant violated";
+
+    /// The start of a condition that must not hold already when its turn comes.
+    pub const NEWLY: &str = "newly ";
+
+    /// The condition that waits for the violation of one invariant: `agreement violated`.
+    pub fn violation_of(invariant: &str) -> String {
+        format!("{} violated", invariant.to_lowercase())
+    }
 
     /// The time of an action that follows everything at this instant. A timed action goes before the
     /// steps of its own instant, so the stored time is the next microsecond.

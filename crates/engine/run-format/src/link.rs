@@ -7,7 +7,8 @@
 //! and 7, appends `focus` and `hide` (`presentation.rs`), and then any answers (`solutions.rs`),
 //! suspension (`suspension.rs`) and code (`program.rs`). Version 4, with the flags 14 and 15,
 //! appends the text of a problem. Version 5, with the flags 30 and 31, appends the display names
-//! (`names.rs`). Every run uses the first version that can hold it.
+//! (`names.rs`). Version 6, with the flags 62 and 63, appends the solutions of tasks (`tasks.rs`).
+//! Every run uses the first version that can hold it.
 //!
 //! The length distinguishes a truncated link from a corrupted one, and the number before the dot
 //! identifies a newer version. Nothing is silently replaced, and every limit is checked before
@@ -23,6 +24,7 @@ mod presentation;
 mod program;
 mod solutions;
 mod suspension;
+mod tasks;
 mod teaching_fields;
 
 use std::fmt;
@@ -177,7 +179,7 @@ const KEY: &str = "s";
 /// URL.
 const END: &str = "&end";
 /// The newest supported format version.
-const VERSION: u32 = Version::Names.number();
+const VERSION: u32 = Version::Tasks.number();
 const STORED: u8 = 0;
 const DEFLATED: u8 = 1;
 const CHECKSUM_BYTES: usize = 4;
@@ -192,11 +194,12 @@ enum Version {
     Presentation,
     Problem,
     Names,
+    Tasks,
 }
 
 impl Version {
-    const ALL: [Self; 5] =
-        [Self::Plain, Self::Extended, Self::Presentation, Self::Problem, Self::Names];
+    const ALL: [Self; 6] =
+        [Self::Plain, Self::Extended, Self::Presentation, Self::Problem, Self::Names, Self::Tasks];
 
     /// The number before the dot.
     const fn number(self) -> u32 {
@@ -206,6 +209,7 @@ impl Version {
             Self::Presentation => 3,
             Self::Problem => 4,
             Self::Names => 5,
+            Self::Tasks => 6,
         }
     }
 
@@ -217,6 +221,7 @@ impl Version {
             Self::Presentation => 6,
             Self::Problem => 14,
             Self::Names => 30,
+            Self::Tasks => 62,
         }
     }
 }

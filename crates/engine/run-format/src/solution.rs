@@ -1,7 +1,7 @@
-//! What a question or a task has besides its text: the answer, the choices and the hint. None of
-//! them affects the run.
+//! What a question or a task has besides its text: the answer, the choices, the hints and the
+//! commands that solve it. None of them affects the run.
 
-use crate::Action;
+use crate::{Action, duration};
 
 /// The maximum length of an answer, in characters.
 pub const ANSWER_MAX: usize = 300;
@@ -11,8 +11,13 @@ pub const CHOICE_MAX: usize = 80;
 pub const CHOICES_MIN: usize = 2;
 /// The maximum number of choices.
 pub const CHOICES_MAX: usize = 5;
+/// The maximum number of hints.
+pub const HINTS_MAX: usize = 3;
+/// The maximum number of commands in a solution, and of words in `moves`.
+pub const COMMANDS_MAX: usize = 100;
 
-/// The fields `answer`, `choices`, `correct`, `hint` and `reveal` of an action. Each is optional.
+/// The fields `answer`, `choices`, `correct`, `hints`, `solution`, `moves` and `reveal` of an action.
+/// Each is optional.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Solution {
     /// The answer to a question with its reason, or how to solve a task.
@@ -21,8 +26,12 @@ pub struct Solution {
     pub choices: Vec<String>,
     /// The index of the correct choice.
     pub correct: Option<usize>,
-    /// The help that the reader gets after failing a task.
-    pub hint: String,
+    /// The help with a task, from the vaguest on.
+    pub hints: Vec<String>,
+    /// The commands that solve a task. Each may begin with a delay: see [`split_delay`].
+    pub commands: Vec<String>,
+    /// The moves that a task offers, by the words of [`Self::offers`]. Without any, it offers all.
+    pub moves: Vec<String>,
     /// Whether the answer to the previous question is shown after this action.
     pub reveals: bool,
 }
@@ -38,9 +47,41 @@ impl Solution {
         self.choices.get(self.correct?).map(String::as_str)
     }
 
+    /// Whether the task offers this command. `moves` has to list its verb, or for a late message
+    /// `late` or `copy`, and each ending such as `before fsync`.
+    pub fn offers(&self, command: &str) -> bool {
+        let endings = ["without replies", "before fsync"].into_iter();
+        let mut words = endings.filter(|ending| command.contains(ending)).chain([verb(command)]);
+        words.all(|word| self.lists(word))
+    }
+
+    /// Whether the task offers the moves with this word.
+    pub fn lists(&self, word: &str) -> bool {
+        self.moves.is_empty() || self.moves.iter().any(|listed| listed.eq_ignore_ascii_case(word))
+    }
+
     /// The answer, or else the correct choice. `None` if the author gave neither.
     pub fn explanation(&self) -> Option<&str> {
         if self.answer.is_empty() { self.correct_choice() } else { Some(&self.answer) }
+    }
+}
+
+/// The word by which `moves` names a command: its first that is not the name of a node.
+pub fn verb(command: &str) -> &str {
+    let mut words = command.split(' ');
+    match words.find(|word| !word.ends_with(|last: char| last.is_ascii_digit())) {
+        Some("send") if command.starts_with("send copy") => "copy",
+        Some("send") if command.contains('#') => "late",
+        word => word.unwrap_or_default(),
+    }
+}
+
+/// The microseconds since the command before it, and the command, in `after 1s: restart s3`.
+pub fn split_delay(text: &str) -> (u64, &str) {
+    let delayed = text.strip_prefix("after ").and_then(|rest| rest.split_once(':'));
+    match delayed.map(|(delay, command)| (duration::parse_us(delay), command)) {
+        Some((Ok(delay_us), command)) => (delay_us, command.trim_start()),
+        Some((Err(_), _)) | None => (0, text),
     }
 }
 
@@ -99,11 +140,44 @@ hint = "A leader needs a majority."
     fn round_trips_through_file_and_link() {
         let run = file::read(RUN).unwrap();
         assert_eq!(run.script[0].solution.correct_choice(), Some("s2"));
-        assert_eq!(run.script[1].solution.hint, "A leader needs a majority.");
+        assert_eq!(run.script[1].solution.hints, ["A leader needs a majority."]);
         assert_eq!(file::read(&file::write(&run)).as_ref(), Ok(&run));
         let link = link::encode(&run);
         assert!(link.starts_with("s=3."), "{link}");
         assert_eq!(link::decode(&link), Ok(run));
+    }
+
+    const HINT: &str = "hint = \"A leader needs a majority.\"";
+
+    #[test]
+    fn task_keeps_its_hints_moves_and_solution() {
+        let fields = "hints = ['One', 'Two']\nmoves = ['crash']\n\
+            solution = ['crash s1', 'after 1s: crash s2']";
+        let run = file::read(&RUN.replace(HINT, fields)).unwrap();
+        let solution = &run.script[1].solution;
+        assert_eq!(solution.hints, ["One", "Two"]);
+        assert_eq!(super::split_delay(&solution.commands[1]), (1_000_000, "crash s2"));
+        assert_eq!(file::read(&file::write(&run)).as_ref(), Ok(&run));
+        let link = link::encode(&run);
+        assert!(link.starts_with("s=6."), "{link}");
+        assert_eq!(link::decode(&link), Ok(run));
+    }
+
+    #[test]
+    fn task_offers_only_its_moves() {
+        let moves = ["put", "send", "late", "before fsync"].map(str::to_owned).into();
+        let task = crate::Solution { moves, ..Default::default() };
+        for (command, is_offered) in [
+            ("c1 put x 7 to s1 heard by s2 before fsync", true),
+            ("c1 put x 7 to s1 heard by s2 without replies", false),
+            ("send s1 heard by all", true),
+            ("send s1>s2#3", true),
+            ("send copy of s1>s2#3", false),
+            ("wipe s1", false),
+            ("live", false),
+        ] {
+            assert_eq!(task.offers(command), is_offered, "{command}");
+        }
     }
 
     #[test]
@@ -150,6 +224,14 @@ hint = "A leader needs a majority."
             ("ask = \"Who", "say = \"Who", "Line 8: answer of action 1: needs a question"),
             ("Who leads", "Task: who leads", "Line 6: choices of action 1: a task has none"),
             ("hint =", "reveal = true\nhint =", "Line 13: reveal of action 2: belongs to a later"),
+            (HINT, "hints = ['a', 'b', 'c', 'd']", "Line 13: hint of action 2: 4 entries"),
+            (HINT, "hint = 'a'\nhints = ['b']", "Line 13: an action has either `hint` or `hints`"),
+            (HINT, "solution = ['']", "Line 13: solution of action 2: must not be empty"),
+            (
+                correct,
+                "correct = 's2'\nmoves = ['crash']",
+                "Line 8: moves of action 1: needs a task",
+            ),
             ("Task: depose", "Why depose", "Line 13: hint of action 2: needs a task"),
         ] {
             let error = file::read(&RUN.replace(from, to)).unwrap_err().to_string();

@@ -26,11 +26,12 @@ mod syntax;
 
 use std::ops::RangeInclusive;
 
-use protocol::{Micros, NodeId};
+use protocol::Micros;
+pub use protocol::{NodeId, NodeSet};
 use sim::{PacketId, World};
 use verify::{ActionError, Move, Run};
 
-pub use self::offers::{LateMessage, Offer, late_messages, offers};
+pub use self::offers::{LateMessage, Offer, late_messages, offers, waiting_messages};
 pub use self::syntax::{Hearers, Options, move_text};
 use crate::{Button, Cluster, Message, Observed};
 
@@ -48,6 +49,8 @@ pub struct LogParts {
 pub struct Whiteboard {
     /// The settings with which **Start over** gives the protocol of its paper.
     pub settings: &'static [(&'static str, &'static str)],
+    /// What a run has without them, as the end of a sentence. Empty if that changes no move.
+    pub unlike_paper: &'static str,
     /// A message of no phase is a reply. Without any phases, a move ends with the first replies.
     pub phases: &'static [Phase],
     /// The moves that begin with a command. Of several with one label, a node offers the first that
@@ -62,6 +65,9 @@ pub struct Whiteboard {
     /// The [prefix](crate::NodeGroup::prefix) of the servers that get their replies without being
     /// hearers, as clients do.
     pub listeners: Option<&'static str>,
+    /// The prefix of the servers that the protocol treats alike, whatever their numbers. A search
+    /// tries a move for only one of those that no move has told apart.
+    pub alike: Option<&'static str>,
     /// Whether sessions or locks depend on time. Timers then expire while a move plays, all other
     /// messages go their way among the hearers, and `wait` lets time pass.
     pub is_timed: bool,
@@ -81,12 +87,14 @@ impl Whiteboard {
     /// The moves Send and Time out, which every system has.
     pub const PLAIN: Self = Self {
         settings: &[],
+        unlike_paper: "",
         phases: &[],
         moves: &[],
         election_timer: None,
         log_timer: None,
         log: None,
         listeners: None,
+        alike: None,
         is_timed: false,
         sentences: "",
     };

@@ -41,6 +41,8 @@ pub struct Run<S: SystemUnderTest> {
     waiting: WaitingActions,
     /// No action before this index is open.
     first_open: usize,
+    /// The last action whose condition has to hold newly, and was found not to hold.
+    unmet: Option<usize>,
     /// The last search for a timed action, unless the pending actions have changed since.
     timed: Option<TimedSearch>,
     /// When an action was last tried. A caption or a refused action makes no step, so the world's
@@ -185,6 +187,7 @@ impl<S: SystemUnderTest> Run<S> {
             ready: BTreeSet::new(),
             waiting: WaitingActions::default(),
             first_open: 0,
+            unmet: None,
             timed: None,
             last_action_at: Micros(0),
             next_intervention: 0,
@@ -601,8 +604,18 @@ impl<S: SystemUnderTest> Run<S> {
         let holds = match &script.actions[first].trigger {
             ParsedTrigger::At(_) => false,
             ParsedTrigger::Immediately => true,
-            ParsedTrigger::InvariantViolated => !self.violations.is_empty(),
+            ParsedTrigger::InvariantViolated(name) => self
+                .violations
+                .iter()
+                .any(|violation| name.is_none_or(|name| name == violation.invariant.name)),
             ParsedTrigger::When(condition) => S::holds(condition, &self.world, events),
+            ParsedTrigger::Newly(condition) if S::holds(condition, &self.world, events) => {
+                self.unmet == Some(first)
+            }
+            ParsedTrigger::Newly(_) => {
+                self.unmet = Some(first);
+                false
+            }
         };
         if holds {
             self.ready.insert(first);

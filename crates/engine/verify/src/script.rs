@@ -169,6 +169,19 @@ fn substitute_roles<S: SystemUnderTest>(world: &World<S>, command: &str) -> Stri
     resolved.collect::<Vec<_>>().join(" ")
 }
 
+/// The invariant that a condition such as `agreement violated` names.
+fn violated_invariant<S: SystemUnderTest>(
+    config: &S::Config,
+    condition: &str,
+) -> Result<&'static str, String> {
+    let names: Vec<_> = S::monitors(config).iter().map(|monitor| monitor.property().name).collect();
+    let is_named = |name: &&str| Trigger::violation_of(name).eq_ignore_ascii_case(condition);
+    let found = names.iter().copied().find(is_named);
+    found.ok_or_else(|| {
+        format!("Unknown invariant in “{condition}” (choose from {})", names.join(", "))
+    })
+}
+
 /// Whether the token looks like a node name: a letter and a number.
 fn is_node_name(token: &str) -> bool {
     let mut chars = token.chars();
@@ -230,9 +243,11 @@ pub(crate) enum ParsedTrigger<S: SystemUnderTest> {
     At(Micros),
     /// Right after the previous action, at the same time. Every system has this trigger.
     Immediately,
-    /// An invariant is violated. Every system has this trigger.
-    InvariantViolated,
+    /// The invariant with this name is violated, or any. Every system has this trigger.
+    InvariantViolated(Option<&'static str>),
     When(S::Condition),
+    /// The condition comes to hold, after it has not held while its action was next.
+    Newly(S::Condition),
 }
 
 impl<S: SystemUnderTest> Script<S> {
@@ -243,7 +258,19 @@ impl<S: SystemUnderTest> Script<S> {
                 Trigger::At(us) => ParsedTrigger::At(Micros(*us)),
                 Trigger::When(text) if text == Trigger::IMMEDIATELY => ParsedTrigger::Immediately,
                 Trigger::When(text) if text == Trigger::VIOLATION => {
-                    ParsedTrigger::InvariantViolated
+                    ParsedTrigger::InvariantViolated(None)
+                }
+                Trigger::When(text) if text.ends_with(" violated") => {
+                    let name = violated_invariant::<S>(world.config(), text);
+                    ParsedTrigger::InvariantViolated(Some(
+                        name.map_err(|reason| ScriptError { action: i, reason })?,
+                    ))
+                }
+                Trigger::When(text) if let Some(text) = text.strip_prefix(Trigger::NEWLY) => {
+                    ParsedTrigger::Newly(
+                        S::condition(world.config(), text)
+                            .map_err(|reason| ScriptError { action: i, reason })?,
+                    )
                 }
                 Trigger::When(text) => ParsedTrigger::When(
                     S::condition(world.config(), text)

@@ -42,10 +42,9 @@ impl BuiltIn {
         self.has_code
     }
 
-    /// The TOML source. It is empty until the page has loaded its controls, or for a deck with code
-    /// the part `lessons`.
+    /// The TOML source. It is empty until the page has loaded the part that has it.
     pub fn toml(&self) -> &'static str {
-        self.text_in(if self.has_code { files_with_code() } else { files_without_code() })
+        self.text_in(if self.has_code { files_with_code() } else { files_without_code(self.name) })
     }
 
     /// The text of its own file among these, which are `None` until their part has loaded.
@@ -59,7 +58,8 @@ impl BuiltIn {
         retired::IDS.iter().any(|(deck, own)| *deck == self.name && own.eq_ignore_ascii_case(id))
     }
 
-    pub(crate) fn has_loaded(&self) -> bool {
+    /// Whether the page has its file.
+    pub fn has_loaded(&self) -> bool {
         if self.has_code { lessons::LISTING.entry().is_some() } else { !self.toml().is_empty() }
     }
 
@@ -110,13 +110,26 @@ struct DeckFile {
     text: &'static str,
 }
 
-fn files_without_code() -> Option<&'static [DeckFile]> {
-    system_api::in_part!(
-        controls,
-        fn deck_files() -> &'static [DeckFile] {
-            include!(concat!(env!("OUT_DIR"), "/decks.rs"))
-        }
-    )
+fn files_without_code(deck: &str) -> Option<&'static [DeckFile]> {
+    macro_rules! files {
+        ($part:ident, $function:ident, $file:literal) => {
+            system_api::in_part!(
+                $part,
+                fn $function() -> &'static [DeckFile] {
+                    include!(concat!(env!("OUT_DIR"), $file))
+                }
+            )
+        };
+    }
+    match deck {
+        "challenges" => files!(tools, challenges_deck, "/deck_challenges.rs"),
+        "etcd" => files!(etcd, etcd_deck, "/deck_etcd.rs"),
+        "multipaxos" => files!(consensus, multipaxos_deck, "/deck_multipaxos.rs"),
+        "pbft" => files!(consensus, pbft_deck, "/deck_pbft.rs"),
+        "redis" => files!(redis, redis_deck, "/deck_redis.rs"),
+        "registry" => files!(registry, registry_deck, "/deck_registry.rs"),
+        _ => files!(controls, deck_files, "/decks.rs"),
+    }
 }
 
 fn files_with_code() -> Option<&'static [DeckFile]> {
@@ -170,16 +183,32 @@ pub const COURSE: &[BuiltIn] = &[
     without_code("outages", PRACTICE),
 ];
 
+/// The levels in which a reader breaks a cluster by hand. It is no lesson, and has no article.
+pub const CHALLENGES: &BuiltIn = &without_code("challenges", "Challenges");
+
+/// The id of the first challenge of each system that has any.
+pub(crate) const FIRST_LEVELS: [(&str, &str); 4] = [
+    ("raft", "half-quorum"),
+    ("paxos", "reports-ignored"),
+    ("redis", "plain-del"),
+    ("zookeeper", "act-while-suspended"),
+];
+
+/// The lessons and the challenges.
+pub fn all() -> impl Iterator<Item = &'static BuiltIn> {
+    COURSE.iter().chain([CHALLENGES])
+}
+
 /// The deck of this name, or the deck about the system of this name.
 pub fn built_in(name: &str) -> Option<&'static BuiltIn> {
     let name = crate::listing(name).map_or(name, |entry| entry.name);
-    COURSE.iter().find(|it| it.name.eq_ignore_ascii_case(name))
+    all().find(|it| it.name.eq_ignore_ascii_case(name))
 }
 
 /// Like [`built_in`], with an error message for the user.
 pub(crate) fn require_built_in(name: &str) -> Result<&'static BuiltIn, String> {
     built_in(name).ok_or_else(|| {
-        let names: Vec<_> = COURSE.iter().map(|it| it.name).collect();
+        let names: Vec<_> = all().map(|it| it.name).collect();
         format!("Unknown deck “{name}” (choose from {})", names.join(", "))
     })
 }
@@ -191,14 +220,17 @@ pub fn name(deck: &Deck) -> Option<&'static str> {
     for run in deck.slides.iter_mut().flat_map(Slide::own_runs_mut) {
         run.script.iter_mut().for_each(|action| action.authorship = run_format::Authorship::Own);
     }
-    let mut candidates =
-        COURSE.iter().filter(|it| it.has_loaded() && it.toml().contains(&deck.title));
+    let mut candidates = all().filter(|it| it.has_loaded() && it.toml().contains(&deck.title));
     candidates.find(|lesson| lesson.opens_as(&deck)).map(|lesson| lesson.name)
 }
 
-/// Whether a link to this deck would hold speaker notes. That of a built-in deck has only its name.
+/// Whether a link to this deck would hold speaker notes or solutions. That of a built-in deck has
+/// only its name.
 pub fn has_private_notes(deck: &Deck) -> bool {
-    deck.slides.iter().any(|slide| !slide.notes.is_empty()) && name(deck).is_none()
+    let has_solution =
+        |slide: &Slide| matches!(&slide.content, Content::Run(runs) if runs.0.has_solution());
+    deck.slides.iter().any(|slide| !slide.notes.is_empty() || has_solution(slide))
+        && name(deck).is_none()
 }
 
 /// The deck whose link an audience gets. A built-in one stays whole, so that its link is its name.
@@ -352,7 +384,7 @@ fn is_blank(action: &Action) -> bool {
 /// Whether this is the description of a built-in scenario, or of a run in a built-in deck.
 pub fn is_built_in_description(text: &str) -> bool {
     let line = format!("about = \"{text}\"");
-    let mut files = crate::scenarios().map(|it| it.toml).chain(COURSE.iter().map(BuiltIn::toml));
+    let mut files = crate::scenarios().map(|it| it.toml).chain(all().map(BuiltIn::toml));
     files.any(|file| file.contains(&line))
 }
 

@@ -52,7 +52,7 @@ pub enum Preview {
         /// The SVG document for the dark theme.
         dark: &'static str,
     },
-    /// Some lines of JavaScript.
+    /// Some lines of code.
     Code(&'static str),
 }
 
@@ -97,6 +97,15 @@ const OUTAGES: Card = Card {
     preview: drawing!("outage" of "half-a-switch" at "2500ms"),
 };
 
+const CHALLENGES: Card = Card {
+    question: "Can you break it?",
+    subject: "Challenges",
+    link: crate::challenges::LINK,
+    preview: Preview::Code(
+        "timeout s1 heard by s2\ntimeout s3 heard by s4\n\n✓ One term has two leaders.",
+    ),
+};
+
 const EXERCISE: Card = Card {
     question: "Can you write Raft?",
     subject: "Five exercises in JavaScript",
@@ -113,7 +122,7 @@ function onRequestVote(node, from) {
 };
 
 /// The cards, in the order of the page.
-pub static CARDS: [Card; 5] = [ELECTION, PARTITION, BYZANTINE, OUTAGES, EXERCISE];
+pub static CARDS: [Card; 6] = [ELECTION, PARTITION, BYZANTINE, OUTAGES, CHALLENGES, EXERCISE];
 
 /// The link to the first lesson of the course.
 pub fn lesson_link() -> String {

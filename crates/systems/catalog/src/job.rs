@@ -9,6 +9,7 @@ use exercises::CheckJob;
 use serde::{Deserialize, Serialize};
 
 use crate::batch::{Batch, Measurements};
+use crate::challenges::{Search, SearchProgress, SearchRequest};
 use crate::experiment::{ExperimentRequest, Study};
 use crate::model_check::{ModelCheck, ModelCheckProgress, ModelCheckRequest};
 use crate::seeds::{Seeds, SeedsRequest};
@@ -16,6 +17,8 @@ use system_api::in_part;
 
 /// The cost of one run of a batch, relative to one state of a model check.
 const RUN_COST: u32 = 500;
+/// The same for one move of a search.
+const MOVE_COST: u32 = 10;
 
 /// A message from the page to a worker.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -26,6 +29,8 @@ pub enum Request {
     Experiment(ExperimentRequest),
     /// Plays a run or a comparison with many seeds.
     Seeds(SeedsRequest),
+    /// Searches for the moves that solve a task.
+    Search(SearchRequest),
     /// Checks a user's node, given [`exercises::CheckRequest::to_json`]. As text, the request and
     /// its reports keep their types out of the page's main module.
     Checks(String),
@@ -36,6 +41,8 @@ pub enum Request {
 pub enum JobProgress {
     /// The totals of a model check.
     ModelCheck(ModelCheckProgress),
+    /// How far the search for a solution has come.
+    Search(SearchProgress),
     /// The index and outcome of each run that has finished since the previous message.
     Batch(Vec<(usize, Measurements)>),
     /// The state of the checks of a user's node.
@@ -98,6 +105,13 @@ impl Job {
                 }
             )
             .map(|start| start(request)),
+            Request::Search(request) => in_part!(
+                tools,
+                fn search_job() -> Start<SearchRequest> {
+                    |request| Ok(Box::new(Search::new(request)?))
+                }
+            )
+            .map(|start| start(request)),
             Request::Checks(request) => in_part!(
                 javascript,
                 fn checks_job() -> Start<str> {
@@ -145,6 +159,14 @@ impl Work for ModelCheck {
         let progress = self.advance(budget, elapsed_ms);
         let is_last = progress.verdict.is_some();
         (Some(JobProgress::ModelCheck(progress)), is_last)
+    }
+}
+
+impl Work for Search {
+    fn advance(&mut self, budget: u32, _: &dyn Fn() -> u64) -> (Option<JobProgress>, bool) {
+        let progress = self.advance((budget / MOVE_COST).max(1).into());
+        let is_last = progress.is_finished;
+        (Some(JobProgress::Search(progress)), is_last)
     }
 }
 

@@ -5,6 +5,7 @@
 //! fuzzer and the shared tests find it there. A deck ([`decks::COURSE`]) is optional.
 
 pub mod batch;
+pub mod challenges;
 mod counterpart;
 pub mod decks;
 mod differences;

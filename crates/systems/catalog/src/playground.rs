@@ -182,7 +182,13 @@ pub fn on_whiteboard(mut run: SavedRun, earlier: &SavedRun) -> Result<SavedRun, 
     let began_there = earlier.script.iter().any(|action| action.command() == WHITEBOARD);
     for (key, value) in whiteboard_of(&run)?.settings {
         if !began_there || sizes.iter().all(|(size, _)| size != key) {
-            crate::change_setting(&mut run, key, value)?;
+            // Another setting may need what the paper lacks, as ReadIndex needs no-ops.
+            let mut changed = run.clone();
+            if crate::change_setting(&mut changed, key, value).is_ok()
+                && crate::open(&changed).is_ok()
+            {
+                run = changed;
+            }
         }
     }
     copy_bug(&given, &mut run)?;

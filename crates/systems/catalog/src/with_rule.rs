@@ -197,7 +197,7 @@ fn stop(at_us: u64, caption: &str) -> Action {
     Action { scripted_stop: true, ..Action::new(Trigger::At(at_us), "", &shortened(caption)) }
 }
 
-fn shortened(text: &str) -> String {
+pub(crate) fn shortened(text: &str) -> String {
     if text.chars().count() <= TEXT_MAX {
         return text.to_owned();
     }

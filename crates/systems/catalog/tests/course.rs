@@ -33,7 +33,8 @@ fn questions_have_short_answers() {
         let (question, solution) = (&action.question, &action.solution);
         assert!((1..=ANSWER_CHARS_MAX).contains(&length(&solution.answer)), "{question}");
         if action.is_task() {
-            assert!((1..=HINT_CHARS_MAX).contains(&length(&solution.hint)), "{question}");
+            assert!(!solution.hints.is_empty(), "{question}");
+            assert!(solution.hints.iter().all(|hint| length(hint) <= HINT_CHARS_MAX), "{question}");
         }
         assert!(length(&solution.choices.concat()) <= CHOICES_CHARS_MAX, "{question}");
     }

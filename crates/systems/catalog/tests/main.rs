@@ -7,6 +7,7 @@ mod assumptions;
 mod bug_examples;
 mod captions;
 mod causes;
+mod challenges;
 mod claimed_causes;
 mod comparison;
 mod conformance;

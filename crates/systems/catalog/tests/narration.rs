@@ -89,8 +89,12 @@ fn events_after(sim: &mut Sim, step: u64) -> Vec<EventLogLine> {
 /// Writes the state of each scripted action, the violation and the digest.
 fn write_outcome(sim: &mut Sim, run: &SavedRun, out: &mut String) -> fmt::Result {
     let frame = sim.frame();
-    let texts = frame.script.iter().map(|action| (&action.caption, &action.question));
-    assert!(texts.eq(run.script.iter().map(|it| (&it.caption, &it.question))), "{}", run.title);
+    let texts = frame.script.iter().map(|action| (&action.caption, action.question.clone()));
+    assert!(
+        texts.eq(run.script.iter().map(|it| (&it.caption, it.shown_question()))),
+        "{}",
+        run.title
+    );
     writeln!(out, "\nScript")?;
     for action in &frame.script {
         let state = match &action.state {

@@ -28,7 +28,11 @@ fn reading_ms(runs: &Runs) -> u32 {
 
 /// The playback time of a slide's steps plus the assumed time for talking, in seconds.
 fn estimate_s(slide: &Slide, runs: &Runs, steps: &[SlideStep]) -> u32 {
-    let talk_s = |text: &str| match runs.first.script.iter().find(|action| action.question == text)
+    let talk_s = |text: &str| match runs
+        .first
+        .script
+        .iter()
+        .find(|action| action.shown_question() == text)
     {
         Some(action) if action.is_task() => TASK_S,
         Some(_) => QUESTION_S,

@@ -5,33 +5,33 @@ use run_format::deck::Content;
 use run_format::{Action, SavedRun, file};
 use synod_catalog::SYSTEMS;
 use synod_catalog::decks::seek_scripted_stop;
-use synod_catalog::decks::tasks::{self, Attempt};
+use synod_catalog::decks::tasks;
 use view_model::{Task, TaskState};
 
 use crate::harness::{Sim, course};
 
 /// A plausible mistake for each task, by the name of its scenario or the title of its slide.
-const MISTAKES: &[(&str, Attempt)] = &[
-    ("task-leader-returns", &[(0, "crash leader")]),
-    ("task-lose-a-write", &[(0, "crash follower")]),
-    ("task-lose-a-write-of-five", &[(0, "crash follower")]),
-    ("Exercise: extend a lease without a keep-alive", &[(0, "crash s2")]),
-    ("Exercise: break Redlock", &[(0, "crash s3")]),
-    ("Exercise: fool the failure detector", &[(0, "crash i3")]),
-    ("Exercise: restore the service", &[(0, "crash s5")]),
-    ("Lose a value", &[(0, "crash a1")]),
-    ("Is half enough?", &[(0, "isolate s4")]),
-    ("Charge Alice twice", &[(0, "crash s2")]),
-    ("Save the lock", &[(0, "crash s3")]),
-    ("Exercise: get the other value chosen", &[(0, "crash a2")]),
-    ("Exercise: a stale read without a lease", &[(0, "crash s3")]),
-    ("Exercise: make a client accept a wrong result", &[(0, "crash s2"), (0, "crash s3")]),
-    ("Exercise: elect the server with the lowest id", &[(0, "crash s3")]),
-    ("task-third-in-line", &[(0, "crash c1")]),
-    ("Task: abort a transfer that all want", &[(0, "crash s3")]),
-    ("Task: keep the reply waiting", &[(0, "crash s1")]),
-    ("Task: a stale read", &[(0, "crash s3")]),
-    ("Task: fool SWIM", &[(0, "cut s1 s2")]),
+const MISTAKES: &[(&str, &[&str])] = &[
+    ("task-leader-returns", &["crash leader"]),
+    ("task-lose-a-write", &["crash follower"]),
+    ("task-lose-a-write-of-five", &["crash follower"]),
+    ("Challenge: extend a lease without a keep-alive", &["crash s2"]),
+    ("Challenge: break Redlock", &["crash s3"]),
+    ("Challenge: fool the failure detector", &["crash i3"]),
+    ("Challenge: restore the service", &["crash s5"]),
+    ("Lose a value", &["crash a1"]),
+    ("Is half enough?", &["isolate s4"]),
+    ("Charge Alice twice", &["crash s2"]),
+    ("Save the lock", &["crash s3"]),
+    ("Challenge: get the other value chosen", &["crash a2"]),
+    ("Challenge: a stale read without a lease", &["crash s3"]),
+    ("Challenge: make a client accept a wrong result", &["crash s2", "crash s3"]),
+    ("Challenge: elect the server with the lowest id", &["crash s3"]),
+    ("task-third-in-line", &["crash c1"]),
+    ("Challenge: abort a transfer that all want", &["crash s3"]),
+    ("Challenge: keep the reply waiting", &["crash s1"]),
+    ("Challenge: a stale read", &["crash s3"]),
+    ("Challenge: fool SWIM", &["cut s1 s2"]),
 ];
 
 /// The runs of all scenarios, and those that a deck defines, each with its name.
@@ -47,7 +47,7 @@ fn runs_with_task() -> impl Iterator<Item = (String, SavedRun)> {
 }
 
 /// Makes an attempt at the task of a run, and plays until it has a verdict.
-fn attempt(run: &SavedRun, commands: Attempt) -> (Sim, Task) {
+fn attempt(run: &SavedRun, commands: &[&str]) -> (Sim, Task) {
     let mut sim = Sim::open(run);
     let index = run.script.iter().position(Action::is_task).unwrap();
     seek_scripted_stop(&mut sim.0, run.script[..=index].iter().filter(|it| it.is_stop()).count());
@@ -65,9 +65,8 @@ fn tasks_have_solution_and_failure() {
         let found = MISTAKES.iter().find(|(slug, _)| *slug == name);
         let (_, mistake) =
             found.unwrap_or_else(|| panic!("add {name} to `MISTAKES` in {}", file!()));
-        let solution = tasks::solution(&run)
-            .unwrap_or_else(|| panic!("add “{}” to `SOLUTIONS` in decks/tasks.rs", run.title));
-        assert_eq!(attempt(&run, solution).1.state, TaskState::Solved, "{name}");
+        assert!(run.has_solution(), "{name}");
+        assert_eq!(tasks::fault_of_solution(&run), None, "{name}");
         let [idle, mistaken] = [&[], *mistake].map(|commands| {
             let (sim, task) = attempt(&run, commands);
             assert_eq!(task.state, TaskState::Failed, "{name}: {commands:?}");

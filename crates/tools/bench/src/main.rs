@@ -10,6 +10,7 @@
 //! print the memory per state of a large model check. The program runs itself with them.
 #![expect(clippy::print_stdout, reason = "the table is this program's output")]
 
+mod bug_searches;
 mod checkers;
 mod clock;
 mod histories;
@@ -37,8 +38,8 @@ struct Scale {
 const QUICK: Scale = Scale { rounds: 5, seconds: 900, seeks: 200 };
 const FULL: Scale = Scale { rounds: 11, seconds: 2_700, seeks: 1_000 };
 
-const OPTIONS: [&str; 5] =
-    ["--quick", "--rows", "--digests", "--memory-of-synod", "--memory-of-stateright"];
+const OPTIONS: [&str; 6] =
+    ["--quick", "--rows", "--digests", "--bugs", "--memory-of-synod", "--memory-of-stateright"];
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
@@ -49,6 +50,9 @@ fn main() -> ExitCode {
     }
     if has_flag("--digests") {
         return exit_code(wasm_host::write_site());
+    }
+    if has_flag("--bugs") {
+        return exit_code(rows::bug_searches());
     }
     let checkers = [Checker::Synod, Checker::Stateright];
     if let Some(checker) = checkers.into_iter().find(|checker| has_flag(checker.option())) {

@@ -52,6 +52,7 @@ pub(crate) fn print_all(scale: Scale) -> RowResult {
     waiting_drop_scaling(scale);
     histories(scale);
     model_checks(scale);
+    bug_searches()?;
     model_check_in_wasm(scale, &mut wasm)?;
     same_digests(&mut wasm)
 }
@@ -332,6 +333,43 @@ fn model_checks(scale: Scale) {
         &format!("{synod} against {baseline}"),
         bytes_per_state[0].zip(bytes_per_state[1]).map(|(synod, baseline)| 5 * synod <= baseline),
     );
+}
+
+/// Compares the search over moves with the model checker, on the bugs of Raft and of Paxos.
+pub(crate) fn bug_searches() -> RowResult {
+    for name in ["raft", "paxos"] {
+        let entry = catalog::require_system(name)?;
+        let times = crate::bug_searches::times(entry)?;
+        let show =
+            |time: Option<f64>| time.map_or("not found".to_owned(), |ms| format!("{ms:.1} ms"));
+        for (bug, [moves, checker]) in
+            entry.bugs.iter().zip(&times).filter(|(_, times)| **times != [None; 2])
+        {
+            let measured = format!("{} against {}", show(*moves), show(*checker));
+            print_row(
+                &format!("`{}` by moves, against the model checker", bug.name),
+                "",
+                &measured,
+                None,
+            );
+        }
+        let [by_moves, by_checker] =
+            [0, 1].map(|search| times.iter().filter_map(|both| both[search]).count());
+        let ratios: Vec<f64> =
+            times.iter().filter_map(|[moves, checker]| Some((*checker)? / (*moves)?)).collect();
+        let measured = format!(
+            "{by_moves} against {by_checker} of {}; {:.1} times as fast where both do",
+            times.len(),
+            median(&ratios)
+        );
+        print_row(
+            &format!("bugs of {} that moves find, against the model checker", entry.title),
+            "",
+            &measured,
+            None,
+        );
+    }
+    Ok(())
 }
 
 /// Compares both checkers on one model, which each checks `times` times per measurement.

@@ -141,7 +141,12 @@ impl Writer<'_> {
             }
             @if let Some(page) = self.links.page.filter(|_| !card.playground.is_empty()) {
                 @let link = catalog::playground::link(&card.playground);
-                p { a.button href={ (page) (link) } { "Open the playground" } }
+                p {
+                    a.button href={ (page) (link) } { "Open the playground" }
+                    @if let Some(link) = catalog::challenges::link_for_system(&card.playground) {
+                        " " a.button href={ (page) (link) } { "Take the challenges" }
+                    }
+                }
             }
             (self.prose.paragraphs(&slide.conclusion))
         }

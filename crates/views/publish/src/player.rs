@@ -127,8 +127,11 @@ impl SlidePlayer {
     /// The slide at the goal of its task, if that has a known solution.
     pub(crate) fn solved(slide: &Slide) -> Option<Self> {
         let mut player = Self::open(slide)?;
-        let solution = tasks::solution(&player.runs.first)?;
-        let task = tasks::attempt(player.simulation(), solution)?;
+        let solution = tasks::solution(&player.runs.first).to_vec();
+        if solution.is_empty() {
+            return None;
+        }
+        let task = tasks::attempt(player.simulation(), &solution).ok()?;
         player.add_implied_strip(slide);
         (task.state == TaskState::Solved).then_some(player)
     }

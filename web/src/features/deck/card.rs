@@ -10,7 +10,7 @@ use super::figure;
 use crate::base::ByAddress;
 use crate::ui::author_text::{dir, isolated, with_links};
 use crate::ui::intent::{DialogAction, Intent, WorkbenchIntent, action_info};
-use crate::ui::widgets::{never_empty, on_action, playground_link};
+use crate::ui::widgets::{never_empty, on_action, on_follow, playground_link};
 
 /// The slide with this index for paper, if it is a card.
 pub(crate) fn printed(deck: &Deck, index: usize) -> Option<Html> {
@@ -121,6 +121,17 @@ pub(crate) fn CardView(props: &CardViewProps) -> Html {
                         { playground_link(
                             system.name, "Open the playground", "button large", intent
                         ) }
+                        if let Some(link) = catalog::challenges::link_for_system(system.name) {
+                            { " " }
+                            <a
+                                id="open-challenges"
+                                class="button large"
+                                href={link.clone()}
+                                onclick={on_follow(&link, intent)}
+                            >
+                                { "Take the challenges" }
+                            </a>
+                        }
                     </p>
                 }
             </div>

@@ -1,38 +1,57 @@
-//! Keeps the speaker notes of a talk in the browser, because its address does not have them.
+//! Keeps the speaker notes and the solutions of a talk in the browser, because its address does not
+//! have them.
 
-use run_format::deck::Deck;
+use run_format::deck::{Deck, Slide};
 
 use super::OpenDeck;
 use crate::ports::storage::Store;
 
-const KEY_PREFIX: &str = "synod.notes/";
+const NOTES: &str = "synod.notes/";
+const SOLUTIONS: &str = "synod.solutions/";
 /// Stands between the notes of two slides. No text of a deck has it.
 const SEPARATOR: &str = "\u{1e}";
 
 /// Stores the notes of the open talk for a reload or a bookmark.
 pub(crate) fn record(store: &impl Store, open: &OpenDeck) {
     let notes: Vec<&str> = open.deck.slides.iter().map(|slide| slide.notes.as_str()).collect();
-    if !open.is_built_in() && notes.iter().any(|text| !text.is_empty()) {
-        store.write(&key(&open.deck), &notes.join(SEPARATOR));
-    } else if open.is_own {
-        store.remove(&key(&open.deck));
+    let mut deck = Deck::clone(&open.deck);
+    let solutions: Vec<String> = solutions(&mut deck).map(|commands| commands.join("\n")).collect();
+    for (prefix, text) in [(NOTES, notes.join(SEPARATOR)), (SOLUTIONS, solutions.join(SEPARATOR))] {
+        if !open.is_built_in() && text.split(SEPARATOR).any(|part| !part.is_empty()) {
+            store.write(&key(prefix, &open.deck), &text);
+        } else if open.is_own {
+            store.remove(&key(prefix, &open.deck));
+        }
     }
+}
+
+/// The commands of each task.
+fn solutions(deck: &mut Deck) -> impl Iterator<Item = &mut Vec<String>> {
+    let actions =
+        deck.slides.iter_mut().flat_map(Slide::own_runs_mut).flat_map(|run| &mut run.script);
+    actions.filter(|action| action.is_task()).map(|task| &mut task.solution.commands)
 }
 
 /// Gives a talk without notes those that it had in this browser.
 pub(crate) fn restore(store: &impl Store, deck: &mut Deck) {
     if deck.slides.iter().all(|slide| slide.notes.is_empty())
-        && let Some(stored) = store.read(&key(deck))
+        && let Some(stored) = store.read(&key(NOTES, deck))
     {
         for (slide, notes) in deck.slides.iter_mut().zip(stored.split(SEPARATOR)) {
             notes.clone_into(&mut slide.notes);
         }
     }
+    let stored = store.read(&key(SOLUTIONS, deck)).unwrap_or_default();
+    for (commands, text) in
+        solutions(deck).zip(stored.split(SEPARATOR)).filter(|(commands, _)| commands.is_empty())
+    {
+        commands.extend(text.lines().map(str::to_owned));
+    }
 }
 
 /// A talk keeps its key while its texts and runs are edited, so its versions do not fill the storage.
-fn key(deck: &Deck) -> String {
-    format!("{KEY_PREFIX}{}/{}", deck.title, deck.ids().join("/"))
+fn key(prefix: &str, deck: &Deck) -> String {
+    format!("{prefix}{}/{}", deck.title, deck.ids().join("/"))
 }
 
 #[cfg(test)]

@@ -7,6 +7,8 @@ use super::OpenDeck;
 use crate::ports::storage::Store;
 
 const KEY_PREFIX: &str = "synod.lesson/";
+/// Has the id of each challenge that was won, on a line of its own.
+const WINS: &str = "synod.challenges";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Progress {
@@ -49,6 +51,18 @@ pub(crate) fn record(store: &impl Store, deck: &OpenDeck) {
     let ids: Vec<&str> = record.lines().filter(|id| *id != current).chain([current]).collect();
     // Without storage, the course shows no progress.
     let _is_stored = store.write(&key, &ids.join("\n"));
+}
+
+/// The ids of the built-in challenges that the reader has won.
+pub(crate) fn wins(store: &impl Store) -> Vec<String> {
+    store.read(WINS).unwrap_or_default().lines().map(str::to_owned).collect()
+}
+
+pub(crate) fn record_win(store: &impl Store, id: &str) {
+    let mut ids = wins(store);
+    ids.retain(|other| other != id);
+    ids.push(id.to_owned());
+    store.write(WINS, &ids.join("\n"));
 }
 
 fn key(name: &str) -> String {

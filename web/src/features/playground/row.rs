@@ -73,7 +73,9 @@ pub(crate) fn Row(props: &RowProps) -> Html {
                     </button>
                 }
                 { names_button(intent) }
-                if *is_folded { { run_buttons(props, &send) } }
+                if *is_folded {
+                    { run_buttons(props, &send) }
+                }
             </div>
             if !is_folded { { run_buttons(props, &send) } }
         </div>
@@ -88,15 +90,27 @@ pub(crate) fn mode_switch(pane: &Pane, intent: &Callback<Intent>) -> Html {
         ("mode-whiteboard", "Whiteboard", is_on_whiteboard),
     ];
     let buttons = modes.map(|(id, label, is_current)| {
-        let onclick = forward(intent, move |_| (!is_current).then(|| Intent::of(RunAction::Whiteboard)));
+        let onclick =
+            forward(intent, move |_| (!is_current).then(|| Intent::of(RunAction::Whiteboard)));
         html! {
-            <button type="button" {id} class="button" aria-pressed={is_current.to_string()} {onclick}>
+            <button
+                type="button"
+                {id}
+                class="button"
+                aria-pressed={is_current.to_string()}
+                {onclick}
+            >
                 { label }
             </button>
         }
     });
     html! {
-        <div class="modes" role="group" aria-label="Who decides what happens next" title={action_info(RunAction::Whiteboard).title()}>
+        <div
+            class="modes"
+            role="group"
+            aria-label="Who decides what happens next"
+            title={action_info(RunAction::Whiteboard).title()}
+        >
             { for buttons }
         </div>
     }
@@ -283,7 +297,8 @@ impl Switch {
                 {title}
                 onclick={forward(send, move |_| toggle.clone())}
             >
-                <i />{ label }
+                <i />
+                { label }
             </button>
         }
     }

@@ -84,7 +84,7 @@ impl Quiz<'_> {
         let script = self.script();
         let verdict = |kind, index: usize, reason: &str| Verdict {
             kind,
-            question: script[index].question.clone().into(),
+            question: script[index].shown_question().into(),
             reason: reason.to_owned().into(),
             hint: None,
         };
@@ -100,7 +100,7 @@ impl Quiz<'_> {
             return Some(verdict(VerdictKind::Solved, task.action, &script[task.goal].caption));
         }
         let task = self.paused_task(TaskState::Failed)?;
-        let hint = Some(script[task.action].solution.hint.clone()).filter(|it| !it.is_empty());
+        let hint = Some(script[task.action].solution.hints.join(" ")).filter(|it| !it.is_empty());
         let reason = self.stops.script().failure_reason(&task);
         Some(Verdict {
             hint: hint.map(Into::into),

@@ -22,10 +22,17 @@ pub(crate) fn view(lines: &[CodeLine]) -> Html {
     };
     html! {
         if !lines.is_empty() {
-            <div class="bug-banner">
-                <b>{ heading }</b>
-                <ul>{ for lines.iter().map(item) }</ul>
-            </div>
+            <div class="bug-banner"><b>{ heading }</b><ul>{ for lines.iter().map(item) }</ul></div>
         }
+    }
+}
+
+/// The same lines once the bug is removed.
+pub(crate) fn restored(lines: &[CodeLine]) -> Html {
+    html! {
+        <div class="bug-banner is-restored">
+            <b>{ "With this rule" }</b>
+            <ul>{ for lines.iter().map(|line| html! { <li>{ line.code }</li> }) }</ul>
+        </div>
     }
 }

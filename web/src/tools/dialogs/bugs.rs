@@ -28,8 +28,8 @@ pub(crate) fn Bugs(props: &BugsProps) -> Html {
     html! {
         <>
             <p>
-                { "Each bug disables one rule of the protocol. Watch the harm in its example, try \
-                to cause it yourself in the playground, or inject the bug into this run, which \
+                { "Each bug disables one rule of the protocol. Watch the harm in its example, \
+                cause it yourself in a challenge, or inject the bug into this run, which \
                 then restarts." }
             </p>
             if props.injected.is_some() {
@@ -39,7 +39,9 @@ pub(crate) fn Bugs(props: &BugsProps) -> Html {
                     </button>
                 </p>
             }
-            <ul class="bugs">
+            <ul
+                class="bugs"
+            >
                 { for system.bugs.iter().map(|bug| card(system, bug, props)) }
             </ul>
         </>
@@ -66,8 +68,12 @@ fn card(system: System, bug: &'static Bug, props: &BugsProps) -> Html {
             if is_injected { <p class="bug-active">{ "Injected in this run" }</p> }
             <div class="button-row">
                 if let Some(link) = example { { button("Open example", RunIntent::Open(link)) } }
-                { button("Try it yourself", RunIntent::TryBug(bug)) }
-                if !is_injected { { button("Inject", RunIntent::InjectBug(Some(bug))) } }
+                if catalog::challenges::exists(bug) {
+                    { button("Take the challenge", RunIntent::TryBug(bug)) }
+                }
+                if !is_injected {
+                    { button("Inject", RunIntent::InjectBug(Some(bug))) }
+                }
             </div>
         </li>
     }

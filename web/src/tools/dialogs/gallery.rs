@@ -1,6 +1,7 @@
 //! The gallery: the lessons, the scenarios and the exercises, and one search over all of them and
 //! the glossary.
 
+mod challenges;
 mod exercises;
 mod index;
 mod lessons;
@@ -132,7 +133,9 @@ pub(super) fn Gallery(props: &GalleryProps) -> Html {
             if let Some(notice) = &props.notice {
                 <p class="dialog-notice" role="alert">{ notice.clone() }</p>
             }
-            <div class="gallery-body">
+            <div
+                class="gallery-body"
+            >
                 { body }
             </div>
         </div>

@@ -149,12 +149,18 @@ fn Form(FormProps { run, names, takes_moves, text, notice, intent }: &FormProps)
                         { if *is_hidden { "Show the answers" } else { "Hide the answers" } }
                     </button>
                     if !given::rows(run).is_empty() {
-                        <button type="button" class="button" onclick={start.reform(|_| Vec::new())}>
+                        <button
+                            type="button"
+                            class="button"
+                            onclick={start.reform(|_| Vec::new())}
+                        >
                             { "Start empty" }
                         </button>
                     }
                     { verdict.and_then(|verdict| show_how(verdict, intent)) }
-                    if !takes_moves { { start_on_whiteboard(draft.preview(), intent) } }
+                    if !takes_moves {
+                        { start_on_whiteboard(draft.preview(), intent) }
+                    }
                     { submit_button(draft.preview(), verdict) }
                 </div>
             </div>
@@ -262,9 +268,7 @@ fn text_field(text: &str, draft: &Draft, hooks: &GivenState, set_text: &Callback
     html! {
         <div class="given-field">
             <pre aria-hidden="true">
-                if let Some(line) = wrong_line {
-                    <span>{ str::repeat("\n", line) }</span><mark />
-                }
+                if let Some(line) = wrong_line { <span>{ str::repeat("\n", line) }</span><mark /> }
             </pre>
             <textarea
                 id="given-text"
@@ -308,7 +312,8 @@ fn answers(config: &Config) -> Option<Html> {
             <tr>
                 <td>{ roster.ids(voters).join(" ") }</td>
                 <th scope="row" class={classes!(can_win.then_some("can-win"))}>
-                    { roster.name(server) }{ if can_win { " can win" } else { " cannot" } }
+                    { roster.name(server) }
+                    { if can_win { " can win" } else { " cannot" } }
                 </th>
             </tr>
         }

@@ -185,11 +185,14 @@ impl ShareState {
         Some(self.notes.copy_of(talk))
     }
 
-    /// Whether the link or a file could hold speaker notes. The link of an edited run has no deck.
+    /// Whether the link or a file could hold speaker notes or a solution. The link of an edited run has no deck.
     fn offers_notes(&self, workspace: &Workspace) -> bool {
         let has_deck = workspace.deck.is_some() || self.scope == ShareScope::WholeDeck;
         let has_slides = matches!(self.panel, Some(Panel::Slides { .. }));
-        (has_deck || has_slides) && self.whole.as_deref().is_some_and(has_private_notes)
+        let has_own_solution = workspace.pane().run.saved.has_solution()
+            && self.link.as_ref().is_none_or(|link| link.opens == Opens::Alone);
+        has_own_solution
+            || (has_deck || has_slides) && self.whole.as_deref().is_some_and(has_private_notes)
     }
 
     fn refresh(&mut self, panel: Option<SharePanel>, workspace: &mut Workspace) {
@@ -231,7 +234,8 @@ impl ShareState {
             SharePanel::Picture => Panel::Picture,
             SharePanel::More if self.subject == Subject::Runs => {
                 let bookmark = self.bookmark(workspace);
-                let fragment = bookmark.shared_fragment(&workspace.pane().run, &workspace.links);
+                let fragment =
+                    bookmark.shared_fragment(&workspace.pane().run, &workspace.links, self.notes);
                 Panel::More { full_link: fragment.map(|fragment| workspace.links.url(&fragment)) }
             }
             SharePanel::More => Panel::More { full_link: None },

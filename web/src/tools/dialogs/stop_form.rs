@@ -179,7 +179,7 @@ fn PauseForm(props: &PauseFormProps) -> Html {
                 { answer_stop_field(stops, typed.answer_at, &on_edit) }
                 { rows.view() }
                 <details class="task-fields" open={had_task}>
-                    <summary>{ "Make the question a task" }</summary>
+                    <summary>{ "Make the question a challenge" }</summary>
                     { goal.view(&on_edit) }
                     { field("pause-hint", "Hint after a failure", &typed.hint, PauseEdit::Hint) }
                 </details>
@@ -187,7 +187,9 @@ fn PauseForm(props: &PauseFormProps) -> Html {
             if let Some(notice) = notice {
                 <p class="dialog-notice" role="alert">{ notice.clone() }</p>
             }
-            <div class="button-row">
+            <div
+                class="button-row"
+            >
                 <button type="submit" id="pause-add" class="button primary">
                     { "Add the stop" }
                 </button>

@@ -75,7 +75,7 @@ fn question(PrintedStop { number, action, pictures }: &PrintedStop) -> Html {
         <figure class="handout-question">
             <figcaption dir={dir(&action.question)}>
                 <span class="handout-source"><b>{ format!("Question {number}") }</b></span>
-                { action.question.clone() }
+                { action.shown_question() }
                 if !choices.is_empty() {
                     <ul class="handout-choices">
                         { for choices.iter().map(|it| html! { <li>{ isolated(it) }</li> }) }
@@ -92,11 +92,13 @@ fn answer(PrintedStop { number, action, .. }: &PrintedStop) -> Option<Html> {
     solution.explanation().map(|_| {
         html! {
             <div dir={dir(&action.question)}>
-                <dt><b>{ number.clone() }</b>{ action.question.clone() }</dt>
+                <dt><b>{ number.clone() }</b>{ action.shown_question() }</dt>
                 if let Some(choice) = solution.correct_choice() {
                     <dd><b>{ isolated(choice) }</b></dd>
                 }
-                if !solution.answer.is_empty() { <dd>{ isolated(&solution.answer) }</dd> }
+                if !solution.answer.is_empty() {
+                    <dd>{ isolated(&solution.answer) }</dd>
+                }
             </div>
         }
     })

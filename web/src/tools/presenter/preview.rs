@@ -22,7 +22,7 @@ pub(crate) fn text(next: Next, workspace: &Workspace) -> String {
         }
         // A stop without a text is there for its answer.
         Next::Answer | Next::Stop => "The answer",
-        Next::Check => "The verdict on the task",
+        Next::Check => "The verdict on the challenge",
         Next::Play => "Play",
         Next::Pause => "Pause",
         Next::Script => "Back to the script",

@@ -159,7 +159,7 @@ fn answer(workspace: &Workspace) -> Option<String> {
     let lines = [
         choice.map(|(index, text)| format!("Choice {}: {text}", index + 1)),
         (!solution.answer.is_empty()).then(|| solution.answer.clone()),
-        (!solution.hint.is_empty()).then(|| format!("Hint: {}", solution.hint)),
+        (!solution.hints.is_empty()).then(|| format!("Hint: {}", solution.hints.join(" "))),
     ];
     (is_open || stops.open_task().is_some())
         .then(|| lines.into_iter().flatten().collect::<Vec<_>>().join("\n"))

@@ -1,10 +1,10 @@
 //! Draws the move that is being composed: an arrow to each hearer, and a tick beside each node that
 //! could be one.
 
-use protocol::NodeId;
 use render::layout::Placement;
 use render::shapes::number;
 use scene::{Point, Rect};
+use system_api::whiteboard::NodeId;
 use yew::{Callback, Html, classes, html};
 
 use super::Whiteboard;
@@ -20,7 +20,7 @@ impl Whiteboard {
     pub(crate) fn overlay(&self, pane: &Pane, intent: &Callback<Intent>) -> Html {
         let Some(draft) = &self.draft else { return Html::default() };
         let layout = &pane.data.layout;
-        let nodes = |set: protocol::NodeSet| {
+        let nodes = |set: system_api::whiteboard::NodeSet| {
             layout.placements.iter().filter(move |node| set.contains(NodeId(node.id)))
         };
         // Where the servers agree by themselves, the ticks say who takes part and not who is sent to.
@@ -29,13 +29,15 @@ impl Whiteboard {
         let arrows = senders.flat_map(|from| nodes(draft.hearers).map(move |to| arrow(from, to)));
         let tick = |node: &Placement| {
             let (id, area) = (node.id, node.bounds());
+            let is_on = draft.hearers.contains(NodeId(id));
+            let onclick = intent.reform(move |_| Intent::Whiteboard(WhiteboardIntent::Toggle(id)));
             let place =
                 format!("translate({} {})", number(area.right() - 4.0), number(area.y + 4.0));
             html! {
                 <g
-                    class={classes!("hearer", draft.hearers.contains(NodeId(id)).then_some("is-on"))}
+                    class={classes!("hearer", is_on.then_some("is-on"))}
                     transform={place}
-                    onclick={intent.reform(move |_| Intent::Whiteboard(WhiteboardIntent::Toggle(id)))}
+                    {onclick}
                 >
                     <circle r="11" />
                     <path d="M-5 0 l3.5 3.5 l6.5 -7" />

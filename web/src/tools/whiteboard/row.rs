@@ -1,9 +1,10 @@
 //! The row below the picture: the moves of the selected node, and then the choices of one move.
 
-use protocol::NodeId;
+use system_api::whiteboard::NodeId;
 use system_api::whiteboard::Offer;
 use yew::{Callback, Event, FocusEvent, Html, InputEvent, SubmitEvent, classes, html};
 
+use super::challenge::Challenge;
 use super::{Draft, SEND, Whiteboard};
 use crate::features::faults::buttons::possible_faults;
 use crate::features::faults::selection::{REQUEST_FIELD, SELECTION_BUTTONS};
@@ -11,25 +12,39 @@ use crate::pane::Pane;
 use crate::ports::events;
 use crate::ui::intent::{FaultIntent, Intent, PageAction, WhiteboardIntent};
 use crate::ui::widgets::on_action;
+use crate::workspace::Workspace;
 
 /// A longer list of hearers is only counted.
 const NAMES_MAX: u64 = 3;
 
 impl Whiteboard {
     /// `last` has the buttons that stay at its end.
-    pub(crate) fn row(&self, pane: &Pane, last: Html, intent: &Callback<Intent>) -> Html {
+    pub(crate) fn row(&self, workspace: &Workspace, last: Html, intent: &Callback<Intent>) -> Html {
+        let pane = workspace.pane();
+        let is_solved = Challenge::of(workspace).is_some_and(|challenge| challenge.is_solved);
         let send = intent.reform(Intent::Whiteboard);
         html! {
             <div class={classes!("move-row", self.draft.is_some().then_some("has-draft"))}>
-                <div id={SELECTION_BUTTONS} class="move-choices" role="group" tabindex="-1" aria-label="Make a move">
+                <div
+                    id={SELECTION_BUTTONS}
+                    class="move-choices"
+                    role="group"
+                    tabindex="-1"
+                    aria-label="Make a move"
+                >
                     if let Some(draft) = &self.draft {
                         { draft.view(pane, &send) }
-                    } else {
+                    } else if !is_solved {
                         { self.offer_buttons(pane, intent) }
                     }
                 </div>
-                <div class="move-lists">{ self.list_buttons() }{ last }</div>
+                <div class="move-lists">
+                    if !is_solved { { self.late_button() } }
+                    { Self::moves_button() }
+                    { last }
+                </div>
                 { self.late_list(pane, intent) }
+                if workspace.playground().is_some() { { self.author_form(pane, intent) } }
             </div>
         }
     }
@@ -38,7 +53,11 @@ impl Whiteboard {
         let button = |Offer { label, .. }: &Offer| {
             let chosen = Intent::Whiteboard(WhiteboardIntent::Choose(label.clone()));
             html! {
-                <button type="button" class="button move" onclick={intent.reform(move |_| chosen.clone())}>
+                <button
+                    type="button"
+                    class="button move"
+                    onclick={intent.reform(move |_| chosen.clone())}
+                >
                     { label.clone() }
                 </button>
             }
@@ -52,6 +71,9 @@ impl Whiteboard {
                 { for self.offers.iter().map(button) }
                 if let Some(node) = node {
                     { faults(NodeId(node.id), pane, intent) }
+                    if self.offers.is_empty() && !pane.run.simulation.script().offers("restart") {
+                        <p class="move-hint">{ "has no move now. Select another node." }</p>
+                    }
                 } else {
                     <p class="move-hint">{ "Select a node to make a move." }</p>
                 }
@@ -68,8 +90,15 @@ fn faults(node: NodeId, pane: &Pane, intent: &Callback<Intent>) -> Html {
     // Whatever is broken can be repaired here.
     let actions = &pane.data.actions;
     verbs.extend(actions.iter().filter(|action| action.active).map(|action| action.verb.as_str()));
+    let script = pane.run.simulation.script();
+    verbs.retain(|verb| {
+        script.offers(verb)
+            || *verb == "crash" && world.process(node).is_none() && script.offers("restart")
+    });
     let is_at_rest = pane.run.simulation.whiteboard().open_move_us().is_none();
-    let is_writing = is_at_rest && world.host(node).is_some_and(|host| host.syncing.is_some());
+    let is_writing = is_at_rest
+        && script.offers("power")
+        && world.host(node).is_some_and(|host| host.syncing.is_some());
     let power_off =
         Intent::Fault(FaultIntent::Intervene(format!("power off {}", world.name(node))));
     html! {
@@ -86,9 +115,17 @@ fn faults(node: NodeId, pane: &Pane, intent: &Callback<Intent>) -> Html {
                     { "Power loss" }
                 </button>
             }
-            <button type="button" id="do-menu" class="button quiet" onclick={on_action(PageAction::Menu, intent)}>
-                { "More…" }
-            </button>
+            // A challenge that lists its moves has no others.
+            if script.offers("isolate") {
+                <button
+                    type="button"
+                    id="do-menu"
+                    class="button quiet"
+                    onclick={on_action(PageAction::Menu, intent)}
+                >
+                    { "More…" }
+                </button>
+            }
         </>
     }
 }
@@ -103,6 +140,11 @@ impl Draft {
             let name = pane.run.simulation.whiteboard().world().display_name(node);
             tick((&name, self.hearers.contains(node)), WhiteboardIntent::Toggle(node.0), send)
         };
+        let replies = ("Hold replies", self.options.holds_replies);
+        let disks = ("Hold fsync", self.options.holds_disks);
+        let offers = |ending: &str| {
+            pane.run.simulation.script().offers(&format!("{} {ending}", self.offer.command))
+        };
         html! {
             <form class="move-draft" {onsubmit}>
                 <b class="move-node">{ self.offer.label.clone() }</b>
@@ -110,18 +152,35 @@ impl Draft {
                 if let Some(entries) = self.offer.entries { { self.entry_limit(entries, send) } }
                 <div class="move-hearers" role="group" aria-label="Who hears it">
                     { for self.offer.audience.iter().map(hearer) }
-                    <button type="button" id="move-all" class="button quiet" data-repeats="" onclick={send.reform(|_| WhiteboardIntent::ToggleAll)}>
+                    <button
+                        type="button"
+                        id="move-all"
+                        class="button quiet"
+                        data-repeats=""
+                        onclick={send.reform(|_| WhiteboardIntent::ToggleAll)}
+                    >
                         { if self.is_for_all() { "Nobody" } else { "All" } }
                     </button>
                 </div>
-                <button type="submit" id={SEND} class="button primary">{ self.send_label(pane) }</button>
-                <button type="button" id="move-cancel" class="button quiet" onclick={send.reform(|_| WhiteboardIntent::Cancel)}>
+                <button type="submit" id={SEND} class="button primary">
+                    { self.send_label(pane) }
+                </button>
+                <button
+                    type="button"
+                    id="move-cancel"
+                    class="button quiet"
+                    onclick={send.reform(|_| WhiteboardIntent::Cancel)}
+                >
                     { "Cancel" }
                 </button>
                 if !self.is_wait() {
                     <div class="move-options" role="group" aria-label="What is left undone">
-                        { tick(("Hold replies", self.options.holds_replies), WhiteboardIntent::HoldReplies, send) }
-                        { tick(("Hold fsync", self.options.holds_disks), WhiteboardIntent::HoldDisks, send) }
+                        if offers("without replies") {
+                            { tick(replies, WhiteboardIntent::HoldReplies, send) }
+                        }
+                        if offers("before fsync") {
+                            { tick(disks, WhiteboardIntent::HoldDisks, send) }
+                        }
                     </div>
                 }
                 if let Some(error) = self.error.clone() {
@@ -132,6 +191,7 @@ impl Draft {
     }
 
     fn field(&self, send: &Callback<WhiteboardIntent>) -> Html {
+        let edit = |event: InputEvent| WhiteboardIntent::Text(events::input_value(&event));
         html! {
             <input
                 id={REQUEST_FIELD}
@@ -141,7 +201,7 @@ impl Draft {
                 autocapitalize="off"
                 spellcheck="false"
                 value={self.text.clone()}
-                oninput={send.reform(|event: InputEvent| WhiteboardIntent::Text(events::input_value(&event)))}
+                oninput={send.reform(edit)}
                 onfocus={|event: FocusEvent| events::select_text(&event)}
             />
         }
@@ -150,7 +210,9 @@ impl Draft {
     fn entry_limit(&self, entries: u64, send: &Callback<WhiteboardIntent>) -> Html {
         let option = |index: u64| {
             html! {
-                <option value={index.to_string()} selected={self.up_to == Some(index)}>{ format!("up to {index}") }</option>
+                <option value={index.to_string()} selected={self.up_to == Some(index)}>
+                    { format!("up to {index}") }
+                </option>
             }
         };
         let onchange = send.reform(|event: Event| {
@@ -181,9 +243,10 @@ fn tick(
     toggle: WhiteboardIntent,
     send: &Callback<WhiteboardIntent>,
 ) -> Html {
+    let onchange = send.reform(move |_| toggle.clone());
     html! {
         <label class="tick">
-            <input type="checkbox" checked={is_on} onchange={send.reform(move |_| toggle.clone())} />
+            <input type="checkbox" checked={is_on} {onchange} />
             { label.to_owned() }
         </label>
     }

@@ -136,3 +136,62 @@ fn start_over_gives_the_protocol_of_the_paper_and_keeps_the_size() {
     }
     assert!(page.workspace.pane().data.frame.scene.spares.is_empty());
 }
+
+const CHALLENGE: &str = r#"system = "raft"
+config = { servers = 3, bug = "second-vote" }
+action = [
+    { at = "1us", do = "whiteboard" },
+    { when = "immediately", ask = "Task: Two leaders.", solution = ["timeout s1 heard by s2", "timeout s3 heard by s2"] },
+    { when = "election safety violated", say = "Two.", pause = true },
+]
+"#;
+
+#[test]
+fn links_for_a_class_lack_the_solution() {
+    use crate::ui::intent::SpeakerNotes;
+    let page = workspace(CHALLENGE);
+    let bookmark = page.bookmark(OpensAt::Start);
+    let has_solution = |link: &str| run_format::read(link).unwrap().has_solution();
+    for (notes, expected) in [(SpeakerNotes::Omitted, false), (SpeakerNotes::Included, true)] {
+        assert_eq!(
+            has_solution(&page.linker().short_link(&bookmark, notes).unwrap().url),
+            expected
+        );
+    }
+    assert!(!has_solution(&bookmark.address_fragment(&page.pane().run, &page.links)));
+    assert!(has_solution(&page.history_entry().fragment), "a reload keeps it");
+}
+
+#[test]
+fn only_an_own_win_is_recorded() {
+    use crate::features::deck::progress::wins;
+    use crate::test_support::MemoryStore;
+    use crate::ui::intent::SpeakerNotes;
+    let (mut board, store) = (Whiteboard::default(), MemoryStore::default());
+    let mut page = workspace("#deck=challenges&slide=second-vote");
+    let fx = &mut Effects::default();
+    for command in ["timeout s1 heard by s2", "timeout s3 heard by s2"] {
+        board.follow_challenge(&page, &store);
+        assert_eq!(wins(&store), [""; 0]);
+        page.session.inject(command, fx);
+        page.session.finish_move(fx);
+    }
+    board.follow_challenge(&page, &store);
+    assert_eq!(wins(&store), ["second-vote"]);
+
+    let link = page.linker().short_link(&page.bookmark(OpensAt::Playhead), SpeakerNotes::Omitted);
+    let (mut shared, store) = (workspace(&link.unwrap().url), MemoryStore::default());
+    shared.session.finish_seek(fx);
+    Whiteboard::default().follow_challenge(&shared, &store);
+    assert!(challenge::Challenge::of(&shared).unwrap().is_solved);
+    assert_eq!(wins(&store), [""; 0]);
+}
+
+#[test]
+fn level_keeps_its_bug() {
+    use crate::workspace::Restart;
+    let mut page = workspace("#deck=challenges&slide=raft");
+    let other = &page.pane().run.system.bugs[0];
+    page.restart(&Restart::Bug(Some(other)), &mut Effects::default());
+    assert_eq!(page.pane().data.frame.bug, None);
+}

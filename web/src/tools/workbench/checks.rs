@@ -72,7 +72,7 @@ impl Checks {
                 Report::from_json(&report).map(|report| (report, elapsed_ms))
             }
             JobProgress::Failed(error) => Err(error),
-            JobProgress::ModelCheck(_) | JobProgress::Batch(_) => {
+            JobProgress::ModelCheck(_) | JobProgress::Search(_) | JobProgress::Batch(_) => {
                 unreachable!("the worker of the checks has no other job")
             }
         };

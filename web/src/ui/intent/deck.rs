@@ -76,7 +76,8 @@ pub(crate) enum SolutionField {
     Answer,
     /// The stop that shows the answer. Its text is the number of that tile.
     AnswerAt,
-    Hint,
+    /// The hint with this index.
+    Hint(usize),
     /// The text of the choice with this index.
     Choice(usize),
     /// The radio button that marks this choice as correct. It has no text.

@@ -22,4 +22,33 @@ pub(crate) enum WhiteboardIntent {
     Cancel,
     /// Goes to the state after this many steps, at which a move has ended.
     GoTo(u64),
+    Challenge(ChallengeIntent),
+    Author(AuthorIntent),
+}
+
+/// An input of a reader who is solving a challenge.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ChallengeIntent {
+    /// Shows the next hint. After the last, it searches for the next move.
+    Hint,
+    /// Closes the hints, which also stops that search.
+    CloseHelp,
+    /// Makes the move that was found, or takes back those that stand in its way.
+    FollowAdvice,
+    ShowAnswer,
+    StartOver,
+    /// Plays the reader's moves on the correct protocol.
+    WithRule,
+}
+
+/// An input in the form that makes a challenge of the moves so far.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum AuthorIntent {
+    /// Sets the field with this index.
+    Edit(usize, String),
+    /// Starts the search for a solution, or stops it.
+    ToggleSearch,
+    /// Makes the moves that it has found.
+    PlaySolution,
+    Make,
 }

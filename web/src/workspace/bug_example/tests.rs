@@ -79,10 +79,29 @@ fn lecture_view_offers_the_rule_but_a_deck_goes_on() {
     assert_eq!(buttons(&page), (PlaybackAction::NextStop.into(), vec![]));
 }
 
+fn playground_with_bug(example: &str) -> Workspace {
+    let mut page = workspace(example);
+    let bug = page.pane().bug_at_issue().unwrap();
+    let start = catalog::playground::start_with_bug(page.pane().run.system, bug).unwrap();
+    act(&mut page, |page, fx| page.enter_playground(start, fx).unwrap());
+    page
+}
+
+#[test]
+fn example_leads_to_a_level_or_else_to_a_challenge_in_its_playground() {
+    for (example, level) in [("two-votes", Some("second-vote")), ("forgotten-term", None)] {
+        let mut page = workspace(&format!("#scenario={example}&stop=99"));
+        let injected = bug(&page);
+        press(&mut page, RunAction::TryBug);
+        assert_eq!(page.deck.as_ref().map(crate::features::deck::OpenDeck::slide_id), level);
+        assert!(page.takes_moves() && page.stops().open_task().is_some(), "{example}");
+        assert_eq!(bug(&page), injected);
+    }
+}
+
 #[test]
 fn playground_keeps_the_bug_until_the_rule_is_restored() {
-    let mut page = workspace(EXAMPLE);
-    press(&mut page, RunAction::TryBug);
+    let mut page = playground_with_bug(EXAMPLE);
     assert!(page.playground().is_some());
     assert_eq!(bug(&page), BUG);
     for intent in [PlaygroundIntent::Setting("servers", "3".into()), PlaygroundIntent::StartOver] {
@@ -102,8 +121,8 @@ fn playground_keeps_the_bug_until_the_rule_is_restored() {
 
 #[test]
 fn link_to_an_experiment_starts_without_an_earlier_bug() {
-    let (mut page, fx) = (workspace("#scenario=two-votes&stop=99"), &mut Effects::default());
-    page.try_bug_at_issue(fx);
+    let (mut page, fx) =
+        (playground_with_bug("#scenario=two-votes&stop=99"), &mut Effects::default());
     page.open_text("#play=etcd", fx);
     page.open_text("#play=raft&try=split-vote", fx);
     assert_eq!(page.pane().data.frame.bug, None);

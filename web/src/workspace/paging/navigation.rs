@@ -116,11 +116,14 @@ impl Paging<'_> {
         if !is_alone || !matches!(next, Next::End | Next::Lesson) {
             return None;
         }
-        let (main, beside) = match Example::of(&self.session.runs)? {
-            Example::WithBug => (RunAction::WithRule, RunAction::TryBug),
-            Example::WithRule => (RunAction::TryBug, RunAction::BugExample),
+        let mut ways = match Example::of(&self.session.runs)? {
+            Example::WithBug => vec![RunAction::WithRule, RunAction::TryBug],
+            Example::WithRule => vec![RunAction::TryBug, RunAction::BugExample],
         };
-        Some((labelled(main), vec![beside.into()]))
+        let has_challenge =
+            self.session.runs.active.bug_at_issue().is_some_and(catalog::challenges::exists);
+        ways.retain(|way| has_challenge || *way != RunAction::TryBug);
+        Some((labelled(ways.remove(0)), ways.into_iter().map(Action::from).collect()))
     }
 
     fn button_of(&self, next: Next) -> Button {

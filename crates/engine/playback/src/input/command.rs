@@ -60,7 +60,7 @@ impl Command {
 
     /// Parses one plain command, if it is possible at this time and a link can hold it. Returns it
     /// with its steps.
-    fn read(
+    pub(crate) fn read(
         position: Position<'_>,
         at: Micros,
         line: &str,

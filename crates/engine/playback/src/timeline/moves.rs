@@ -1,6 +1,6 @@
 //! What was done on the whiteboard: the moves, and the commands between them, such as a crash.
 
-use sim::{Choice, Sentence, Step};
+use sim::{Choice, Sentence, Step, World};
 use system_api::{Cluster, Node};
 use verify::Run;
 use view_model::Narration;
@@ -21,8 +21,8 @@ pub(crate) struct MadeMove {
     /// The step whose rule explains it.
     pub(crate) key_step: Option<u64>,
     pub(crate) kind: MoveKind,
-    /// Whether the user has made it, and not the script.
-    pub(crate) is_own: bool,
+    /// Its index among the interventions, if the user has made it and not the script.
+    pub(crate) intervention: Option<usize>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -42,14 +42,12 @@ impl MoveLog {
     /// Records the step that a run on the whiteboard has just made, if it begins something.
     /// `earlier` interventions were done before that step.
     pub(super) fn record(&mut self, run: &Run<Cluster>, step: &Step<Node>, earlier: usize) {
-        let is_own = run.is_intervention(earlier);
+        let intervention = run.is_intervention(earlier).then(|| run.interventions_done() - 1);
         let first = Moment { step: run.world().steps(), at: step.at };
-        let roster = &run.world().config().roster;
-        let is_request = |step: &Step<Node>| matches!(step.choice, Choice::Command(node, _) if roster.is_client(node));
         match run.last_move() {
             Some((planned, 1)) => {
                 let story = planned.story.clone();
-                let has_request = planned.steps.iter().any(is_request);
+                let has_request = has_request(run.world(), &planned.steps);
                 self.0.push(MadeMove {
                     first,
                     last: Moment {
@@ -63,7 +61,7 @@ impl MoveLog {
                     },
                     key_step: story.key_step,
                     kind: if has_request { MoveKind::Request } else { MoveKind::Other },
-                    is_own,
+                    intervention,
                 });
             }
             Some(_) => {}
@@ -78,7 +76,7 @@ impl MoveLog {
                     narration,
                     key_step: None,
                     kind: if is_opening { MoveKind::Opening } else { MoveKind::Other },
-                    is_own,
+                    intervention,
                 });
             }
         }
@@ -92,6 +90,14 @@ impl MoveLog {
     pub(super) fn truncate(&mut self, steps: u64) {
         self.0.retain(|made| made.first.step <= steps);
     }
+}
+
+/// Whether one of these steps is a command for a client.
+pub(crate) fn has_request(world: &World<Cluster>, steps: &[Step<Node>]) -> bool {
+    let roster = &world.config().roster;
+    steps
+        .iter()
+        .any(|step| matches!(step.choice, Choice::Command(node, _) if roster.is_client(node)))
 }
 
 impl MadeMove {

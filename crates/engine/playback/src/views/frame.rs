@@ -103,7 +103,7 @@ fn script_action((action, state): (&Action, &ActionState)) -> ScriptAction {
         command: action.statement.clone(),
         caption: action.caption.clone(),
         scripted_stop: action.is_stop(),
-        question: action.question.clone(),
+        question: action.shown_question(),
         is_task: action.is_task(),
         state: match state {
             ActionState::Pending => ActionStatus::Pending,

@@ -323,6 +323,9 @@ fn read_action(action: &Fields<'_>, extra: &[&'static str]) -> Result<Action, Fi
         "choices",
         "correct",
         "hint",
+        "hints",
+        "solution",
+        "moves",
         "reveal",
         "focus",
         "hide",
@@ -358,11 +361,21 @@ fn read_authorship(action: &Fields<'_>) -> Result<crate::Authorship, FileError> 
 }
 
 fn read_solution(action: &Fields<'_>) -> Result<Solution, FileError> {
-    let choices: Vec<String> = action.strings("choices")?.into_iter().map(clean_text).collect();
+    let list = |name, clean: fn(&str) -> String| -> Result<Vec<String>, FileError> {
+        Ok(action.strings(name)?.into_iter().map(clean).collect())
+    };
+    let choices = list("choices", clean_text)?;
+    if action.has("hint") && action.has("hints") {
+        return Err(action.error("hint", "an action has either `hint` or `hints`"));
+    }
+    let mut hints = list("hints", clean_text)?;
+    hints.extend(action.string("hint")?.map(clean_text).filter(|hint| !hint.is_empty()));
     Ok(Solution {
         answer: action.string("answer")?.map(clean_text).unwrap_or_default(),
         correct: action.has("correct").then(|| read_correct(action, &choices)).transpose()?,
-        hint: action.string("hint")?.map(clean_text).unwrap_or_default(),
+        hints,
+        commands: list("solution", collapse_spaces)?,
+        moves: list("moves", collapse_spaces)?,
         reveals: action.boolean("reveal")?.unwrap_or(false),
         choices,
     })
@@ -483,7 +496,14 @@ impl Fields<'_> {
             RunField::Choices(index) | RunField::Choice(index, _) => {
                 self.line_within("action", index, "choices")
             }
-            RunField::Hint(index) => self.line_within("action", index, "hint"),
+            // A field that is absent has the line of its action, which is the earlier one.
+            RunField::Hint(index) => {
+                let [one, several] =
+                    ["hint", "hints"].map(|name| self.line_within("action", index, name));
+                one.max(several)
+            }
+            RunField::Solution(index) => self.line_within("action", index, "solution"),
+            RunField::Moves(index) => self.line_within("action", index, "moves"),
             RunField::Reveal(index) => self.line_within("action", index, "reveal"),
             RunField::Interventions => self.line("intervention"),
             RunField::Intervention(index) => self.line_within("intervention", index, "do"),

@@ -140,7 +140,12 @@ fn write_action(action: &Action, text: &mut String) -> fmt::Result {
     write_list("choices", &action.solution.choices, text)?;
     write_optional("correct", action.solution.correct_choice().unwrap_or_default(), text)?;
     write_optional("answer", &action.solution.answer, text)?;
-    write_optional("hint", &action.solution.hint, text)?;
+    match &action.solution.hints[..] {
+        [only] => write_optional("hint", only, text)?,
+        several => write_list("hints", several, text)?,
+    }
+    write_list("moves", &action.solution.moves, text)?;
+    write_list("solution", &action.solution.commands, text)?;
     if action.solution.reveals {
         writeln!(text, "reveal = true")?;
     }

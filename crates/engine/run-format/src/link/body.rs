@@ -17,6 +17,7 @@ use super::presentation::Presentations;
 use super::program::StoredProgram;
 use super::solutions::Solutions;
 use super::suspension::StoredSuspension;
+use super::tasks::Tasks;
 use super::teaching_fields::TeachingFields;
 use super::{LinkError, Version};
 use crate::check::{
@@ -32,7 +33,7 @@ use crate::{
 /// Serialises a run, and returns the format version that it needs.
 pub(super) fn to_bytes(run: &SavedRun) -> (Version, Vec<u8>) {
     let (teaching_fields, presentations) = (TeachingFields::of(run), Presentations::of(run));
-    let solutions = Solutions::of(run);
+    let (solutions, tasks) = (Solutions::of(run), Tasks::of(run));
     let suspension = run.suspension.clone().map(StoredSuspension::from);
     let program = run.program.as_ref().map(StoredProgram::from);
     let problem = run.program.as_ref().and_then(|it| it.problem.as_deref());
@@ -46,6 +47,7 @@ pub(super) fn to_bytes(run: &SavedRun) -> (Version, Vec<u8>) {
         (Version::Presentation, program.is_none(), serialize(&program)),
         (Version::Problem, problem.is_none(), serialize(&problem.unwrap_or_default())),
         (Version::Names, run.names.is_empty(), serialize(&StoredNames::of(run))),
+        (Version::Tasks, tasks.is_empty(), serialize(&tasks)),
     ];
     let last = sections.iter().rposition(|(_, is_empty, _)| !is_empty).unwrap_or(0);
     (sections[last].0, sections.into_iter().take(last + 1).flat_map(|(.., bytes)| bytes).collect())
@@ -89,6 +91,9 @@ pub(super) fn from_bytes(version: Version, bytes: &[u8]) -> Result<SavedRun, Lin
         let names = take::<StoredNames<'_>>(&mut rest)?;
         problem = problem.filter(|_| names.has_problem);
         names.add_to(&mut run)?;
+    }
+    if Version::Tasks <= version {
+        take::<Tasks<'_>>(&mut rest)?.add_to(&mut run)?;
     }
     if let Some(problem) = problem {
         run.program.as_mut().ok_or(LinkError::Malformed)?.problem = Some(problem.to_owned());

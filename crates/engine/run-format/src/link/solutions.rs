@@ -1,4 +1,4 @@
-//! The answers, choices and hints, which may follow `focus` and `hide` in a version 3 link.
+//! The answers, choices and first hints, which may follow `focus` and `hide` in a version 3 link.
 //!
 //! Invariant: the order and meaning of these fields never change. A new field needs a new format
 //! version.
@@ -45,8 +45,11 @@ impl<'a> Solutions<'a> {
                 answer: clean_text(fields.answer),
                 choices: fields.choices.0.into_iter().map(clean_text).collect(),
                 correct: fields.correct,
-                hint: clean_text(fields.hint),
+                hints: Vec::from_iter(
+                    Some(clean_text(fields.hint)).filter(|hint| !hint.is_empty()),
+                ),
                 reveals: fields.reveals,
+                ..Solution::default()
             };
         }
         Ok(())
@@ -54,7 +57,8 @@ impl<'a> Solutions<'a> {
 }
 
 impl<'a> Fields<'a> {
-    fn of(Solution { answer, choices, correct, hint, reveals }: &'a Solution) -> Self {
+    fn of(Solution { answer, choices, correct, hints, reveals, .. }: &'a Solution) -> Self {
+        let hint = hints.first().map_or("", String::as_str);
         let choices = BoundedVec(choices.iter().map(String::as_str).collect());
         Self { answer, choices, correct: *correct, hint, reveals: *reveals }
     }

@@ -12,7 +12,7 @@ use super::{Mover, Whiteboard};
 use crate::{Cluster, Node};
 
 /// The most steps of a move. A wait has far more than any other, most of them heartbeats.
-pub(super) const STEPS_MAX: usize = 2_000;
+const STEPS_MAX: usize = 2_000;
 const WAIT_STEPS_MAX: usize = 30_000;
 /// The longest wait. The slowest timeout of any system's defaults is a lease of 90 s and its eviction.
 pub(super) const WAIT_MAX: Micros = Micros(180_000_000);
@@ -51,8 +51,8 @@ pub(super) struct Board<'a> {
     pub(super) up_to: Option<u64>,
     /// Whether a new announcement has had to wait.
     pub(super) has_held_back: bool,
-    /// Whether it has reached the limit of its steps.
-    pub(super) is_cut_short: bool,
+    /// What its second line says, if it has reached a limit.
+    pub(super) remark: Option<String>,
     /// The messages that it will deliver.
     queue: Vec<PacketId>,
     /// The nodes that have made a step in it.
@@ -79,7 +79,7 @@ impl<'a> Board<'a> {
             first_announcement: None,
             up_to: None,
             has_held_back: false,
-            is_cut_short: false,
+            remark: None,
             queue: Vec::new(),
             involved: NodeSet::default(),
             events: Vec::new(),
@@ -235,7 +235,7 @@ impl<'a> Board<'a> {
         if first <= limit && limit < last {
             return Err(ActionError::Invalid(format!(
                 "One message has the entries {first} to {last}, and cannot be split. \
-                 Start over on the whiteboard, or set batch = 1"
+                 Send it whole, or start over, which gives one entry in a message"
             )));
         }
         Ok(limit < first)
@@ -246,7 +246,8 @@ impl<'a> Board<'a> {
         let last = self.steps.len() + STEPS_MAX;
         while let Some(step) = self.next_input() {
             if last <= self.steps.len() {
-                self.is_cut_short = true;
+                self.remark =
+                    Some(format!("It does not come to rest, so it stops after {STEPS_MAX} steps."));
                 break;
             }
             let timer = self.next_timer().filter(|timer| timer.at < step.at);
@@ -267,6 +268,14 @@ impl<'a> Board<'a> {
             self.play(step)?;
         }
         Ok(true)
+    }
+
+    /// Ends the move after this time. Its copy of the world stays where it is.
+    pub(super) fn keep_first(&mut self, duration: Micros) {
+        let end = Micros(self.start.0 + duration.0);
+        self.steps.retain(|step| step.at <= end);
+        self.flights.retain(|flight| flight.arrives <= end);
+        self.teller.forget();
     }
 
     fn play(&mut self, step: Step<Node>) -> Result<(), ActionError> {

@@ -67,8 +67,25 @@ pub fn late_messages(world: &World<Cluster>) -> Vec<LateMessage> {
     late
 }
 
+/// The messages that a move can still deliver without naming them.
+pub fn waiting_messages(world: &World<Cluster>) -> impl Iterator<Item = PacketId> {
+    let spec = world.config().system.spec().whiteboard;
+    let is_waiting = move |id: &PacketId| {
+        spec.is_timed
+            || spec.phases.is_empty()
+            || phase_of(world, *id).is_some() && world.is_last_on_link(*id)
+    };
+    world.packets().map(|(id, _)| id).filter(is_waiting)
+}
+
 /// The moves of a node, or without one those of the whole cluster. `example` fills their fields.
-pub fn offers(position: Position<'_>, node: Option<NodeId>, example: &str) -> Vec<Offer> {
+/// Only the commands that pass the test are planned.
+pub fn offers(
+    position: Position<'_>,
+    node: Option<NodeId>,
+    example: &str,
+    is_wanted: &dyn Fn(&str) -> bool,
+) -> Vec<Offer> {
     let candidates = match node {
         Some(node) => {
             [waiting_phases(position.world, node), own_moves(position.world, node)].concat()
@@ -77,7 +94,7 @@ pub fn offers(position: Position<'_>, node: Option<NodeId>, example: &str) -> Ve
     };
     let mut found: Vec<Offer> = Vec::new();
     for (label, command) in candidates {
-        if found.iter().all(|earlier| earlier.label != label) {
+        if is_wanted(&command) && found.iter().all(|earlier| earlier.label != label) {
             found.extend(offer(position, node, label, command, example));
         }
     }
@@ -112,8 +129,10 @@ fn offer(
     }
     let plan = plan::plan(position, Micros(world.now().0 + 1), &request).ok()?;
     (offer.deed, offer.actors) = (plan.deed, plan.actors);
-    if matches!(request.act, Act::Late { .. }) {
-        offer.audience = NodeSet::default();
+    if let Act::Late { id, .. } = request.act {
+        // Time passes during the move, so it matters who stays in touch.
+        offer.audience = running.without(plan.actors);
+        offer.audience.remove(id.to());
     } else if spec.is_timed {
         offer.audience = running.without(plan.actors);
     } else {

@@ -5,7 +5,7 @@ use sim::{Choice, Fault, PacketId, Sentence, Step, StepError, World, sentence};
 use verify::{ActionError, Move};
 use view_model::format_duration;
 
-use super::board::{Announcing, Board, STEPS_MAX, WAIT_MAX};
+use super::board::{Announcing, Board, WAIT_MAX};
 use super::story::{self, Teller};
 use super::syntax::{self, Act, Hearers, Instance, Request};
 use super::{PlannedMove, Position};
@@ -15,6 +15,8 @@ use crate::{Cluster, Node, Role, Timer, plain_choice, script};
 const REQUEST_TIMERS: [&str; 2] = ["answer", "retry"];
 /// A client that has not given up after this many timeouts never will.
 const TIMEOUTS_MAX: usize = 64;
+/// How long a wait lasts in which nothing happens. That is enough to show that a client is stuck.
+const QUIET_WAIT: Micros = Micros(5_000_000);
 
 /// A move with what the offers need to know of it.
 pub(super) struct Plan {
@@ -72,9 +74,8 @@ pub(super) fn plan(
         Act::Wait => wait(&mut board)?,
     };
     let mut story = board.teller.story(&deed, &story::audience(&board, request));
-    if board.is_cut_short {
-        let limit = format!("It does not come to rest, so it stops after {STEPS_MAX} steps.");
-        story.detail = limit.into();
+    if let Some(remark) = board.remark.take() {
+        story.detail = remark.into();
     }
     let has_announced = matches!(board.announcing, Announcing::Phase(_));
     let Board { steps, flights, addressed, actors, .. } = board;
@@ -377,6 +378,7 @@ fn late(
     }
     board.actors.insert(id.from());
     if board.spec.is_timed {
+        board.hearers.insert(id.to());
         board.enqueue_routine();
     }
     board.prepare_delivery(&[id])?;
@@ -394,9 +396,17 @@ fn wait(board: &mut Board<'_>) -> Result<Sentence, ActionError> {
     board.enqueue_routine();
     board.prepare_delivery(&[])?;
     if !board.wait()? {
-        let limit =
-            format_duration(board.world.now().0.saturating_sub(board.start.0).min(WAIT_MAX.0));
-        return Err(ActionError::Invalid(format!("Nothing happens in the next {limit}")));
+        let searched_us = board
+            .world
+            .now()
+            .0
+            .saturating_sub(board.start.0)
+            .min(WAIT_MAX.0)
+            .next_multiple_of(1_000_000);
+        board.keep_first(QUIET_WAIT);
+        let [waited, searched] = [QUIET_WAIT.0, searched_us].map(format_duration);
+        board.remark = Some(format!("Nothing happens, and nothing would within {searched}."));
+        return Ok(format!("Time passes: {waited}").into());
     }
     board.settle()?;
     Ok(format!("Time passes: {}", format_duration(board.world.now().0 - board.start.0)).into())

@@ -62,6 +62,10 @@ impl<'a> Teller<'a> {
         }
     }
 
+    pub(super) fn forget(&mut self) {
+        self.told.clear();
+    }
+
     pub(super) fn has_result(&self) -> bool {
         self.result().is_some()
     }

@@ -131,6 +131,7 @@ pub fn dry_run(runs: &Runs, start_us: u64) -> Result<DryRun, String> {
         }
     }
     problems.extend(check_to_end(&mut sim, &runs.first));
+    problems.extend(super::tasks::fault_of_solution(&runs.first));
     if let Some((sim, run)) = second.as_mut().zip(runs.second.as_ref()) {
         problems.extend(check_to_end(sim, run).iter().map(|it| format!("Second run: {it}")));
     }

@@ -70,7 +70,8 @@ fn changes_of(named: &SavedRun, run: &SavedRun) -> Option<Box<SavedRun>> {
     let changes = with_changes(SavedRun::new(&run.system), run);
     // Opening a run splits the actions that have several commands, as it has done in `run`.
     let named = crate::open(named).ok()?.save(OpensAt::Start);
-    let encode = |run: &SavedRun| link::encode(&normalize::run(run));
+    // The address of a talk has no solutions.
+    let encode = |run: &SavedRun| link::encode(&normalize::run(&run.without_solutions()));
     let is_same = encode(&with_changes(named, &changes)) == encode(run);
     (is_same && link::fit(&changes) == link::Fit::Fits).then(|| Box::new(changes))
 }

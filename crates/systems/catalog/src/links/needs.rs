@@ -62,6 +62,7 @@ impl Link {
                 let is_retired = |id| matches!(deck.source, Ok(DeckSource::BuiltIn(built_in)) if built_in.has_retired(id));
                 let has_file = !matches!(deck.source, Ok(DeckSource::BuiltIn(built_in)) if !built_in.has_loaded());
                 deck.place.slide_id().is_some_and(is_retired)
+                    || deck.source == Ok(DeckSource::BuiltIn(crate::decks::CHALLENGES))
                     || has_file && deck.unchecked().iter().any(uses_whiteboard)
             }
             LinkContent::Unreadable(text) => text.doubtful_state().is_some(),

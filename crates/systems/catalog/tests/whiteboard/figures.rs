@@ -175,8 +175,10 @@ fn zookeeper_candidate_misses_a_watch() {
         "send c1",
         "c2 elect /election heard by all",
         "send c2",
-        "wait heard by s1 s2 s3 c2 c3",
+        "crash c1",
+        "wait",
         "send c2",
+        "wait",
     ];
     for (bug, is_violated) in [("none", false), ("list-then-watch", true)] {
         let mut sim = board("zookeeper", &[("bug", bug)]);

@@ -13,6 +13,7 @@ pub(crate) const WHITEBOARD: Whiteboard = Whiteboard {
         Button::only_first("propose {value}", "c", "Propose"),
     ],
     listeners: Some("l"),
+    alike: Some("a"),
     sentences: include_str!("whiteboard.txt"),
     ..Whiteboard::PLAIN
 };

@@ -18,6 +18,7 @@ pub(crate) const WHITEBOARD: Whiteboard = Whiteboard {
         ("clients", "1"),
         ("sessions", "off"),
     ],
+    unlike_paper: "no-ops, and several entries in a message",
     phases: &[
         Phase::new("Ask for votes", &["request-vote", "pre-vote"]),
         Phase {
@@ -32,6 +33,7 @@ pub(crate) const WHITEBOARD: Whiteboard = Whiteboard {
         Button::only_first("put {key} {value} to leader", "c", "Write"),
         Button::only_first("get {key} to leader", "c", "Read"),
     ],
+    alike: Some("s"),
     election_timer: Some("election"),
     log_timer: Some(("heartbeat", 1)),
     log: Some(LogParts {

@@ -70,6 +70,16 @@ pub(crate) fn outcome_with_stat(result: &Outcome) -> String {
     }
 }
 
+/// The short names of the znodes that a reply has created or listed.
+pub(crate) fn short_names(outcome: &Outcome) -> String {
+    let names = match outcome {
+        Ok(Response::Created { path, .. }) => vec![short_name(path.name())],
+        Ok(Response::Children { names, .. }) => names.iter().map(|name| short_name(name)).collect(),
+        _ => Vec::new(),
+    };
+    if names.is_empty() { "none".to_owned() } else { names.join(", ") }
+}
+
 /// All fields that `stat` of `zkCli` prints, except wall-clock times and the version of the access
 /// list, which is not simulated.
 fn stat_fields(stat: &Stat) -> String {

@@ -302,7 +302,8 @@ fn client_data(note: &ClientNote) -> NoteParts {
         ClientNote::Completed { cxid, op: operation, outcome: result, .. } => {
             let fields = data! { cxid: cxid.0, outcome: outcome(result) };
             let reply = format::reply(operation, result);
-            return ("heard", fields, data! { reply: reply, result: format::outcome(result) });
+            let words = data! { reply: reply, result: format::outcome(result), names: format::short_names(result) };
+            return ("heard", fields, words);
         }
         ClientNote::WatchFired { watcher, event: notification } => {
             let fields = data! { watcher: &**watcher, event: event(notification) };

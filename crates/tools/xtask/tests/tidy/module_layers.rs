@@ -41,6 +41,7 @@ const PLAYBACK: Layered = Layered {
         "story",
         "views",
         "write",
+        "solver",
         "simulation",
         "explain",
         "present",

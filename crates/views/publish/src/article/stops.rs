@@ -65,7 +65,7 @@ impl SteppedFigure<'_> {
         html! {
             figure.stops {
                 @for (index, stop) in self.stops.iter().enumerate() {
-                    @let text = self.caption(index);
+                    @let text = &self.caption(index);
                     @if 1 < self.stops.len() {
                         input type="radio" id=(self.id(stop)) name=(self.id(first)) value=(stop.number)
                             aria-label={ "Stop " (stop.number) " of " (stop.count) ": " (text) } checked[index == 0];
@@ -89,14 +89,14 @@ impl SteppedFigure<'_> {
     }
 
     /// A stop without a text of its own shows the answer to the latest question, as it does in the page.
-    fn caption(&self, index: usize) -> &str {
+    fn caption(&self, index: usize) -> String {
         let text = own_text(&self.stops[index]);
         if !text.is_empty() {
             return text;
         }
         let asked = self.stops[..index].iter().rfind(|stop| is_question(stop));
         let answer = asked.and_then(|stop| stop.stop.action.solution.explanation());
-        answer.unwrap_or("The run has come this far.")
+        answer.unwrap_or("The run has come this far.").to_owned()
     }
 
     fn choices(&self, stop: &Stop) -> Markup {
@@ -140,9 +140,9 @@ impl SteppedFigure<'_> {
 }
 
 /// The question or the caption of a stop. It may have neither.
-fn own_text(stop: &Stop) -> &str {
+fn own_text(stop: &Stop) -> String {
     let action = &stop.stop.action;
-    if is_question(stop) { &action.question } else { &action.caption }
+    if is_question(stop) { action.shown_question() } else { action.caption.clone() }
 }
 
 fn with_coloured_names(text: &str, scene: &Scene) -> Markup {
@@ -188,7 +188,7 @@ fn question(stop: &Stop, index: usize) -> Markup {
             // The figure shows the text of its first stop already.
             @if index != 0 {
                 p.stop-label { "Question at stop " (stop.number) }
-                p dir=[dir(&action.question)] { (action.question) }
+                p dir=[dir(&action.question)] { (action.shown_question()) }
             }
             @if let Some(explanation) = solution.explanation() {
                 details {
@@ -202,7 +202,7 @@ fn question(stop: &Stop, index: usize) -> Markup {
 
 /// The last stop as a still.
 fn ending(last: &Stop) -> Markup {
-    let text = own_text(last);
+    let text = &own_text(last);
     html! {
         figure.ending {
             p.stop-label { "How it ends" }

@@ -277,7 +277,7 @@ impl Question {
     fn new(index: usize, action: &Action) -> Self {
         Self {
             action: index,
-            text: action.question.clone(),
+            text: action.shown_question(),
             choices: action.solution.choices.clone(),
             correct: action.solution.correct,
         }

@@ -76,7 +76,7 @@ impl RunPages {
             row = vec![(Role::Choice, row.into_iter().flat_map(|(_, text)| text).collect())];
         }
         // A rule would give the answer away.
-        self.push_page(Paragraph::new(&action.question, Style::Marked), self.code(), row);
+        self.push_page(Paragraph::new(action.shown_question(), Style::Marked), self.code(), row);
         // After a suspension, the script's answer may be about another run.
         if let Some((_, page)) =
             self.pages.last_mut().filter(|_| !self.player.runs.has_suspension())
@@ -107,7 +107,7 @@ impl RunPages {
         if action.caption.is_empty() {
             return self.add_answer(&question);
         }
-        let mut text = vec![Paragraph::new(&question.question, Style::Soft)];
+        let mut text = vec![Paragraph::new(question.shown_question(), Style::Soft)];
         text.extend(answer(&question));
         let row = vec![(Role::Answer, text)];
         self.add_page(Paragraph::new(&action.caption, Style::Strong), row);
@@ -115,7 +115,7 @@ impl RunPages {
 
     /// A page that repeats a question, with its answer.
     fn add_answer(&mut self, question: &Action) {
-        let title = Paragraph::new(&question.question, Style::Strong);
+        let title = Paragraph::new(question.shown_question(), Style::Strong);
         let row = vec![(Role::Answer, answer(question))];
         let solved = if question.is_task() { SlidePlayer::solved(&self.slide) } else { None };
         let Some(mut solved) = solved else { return self.add_page(title, row) };
@@ -212,11 +212,8 @@ fn answer(question: &Action) -> Vec<Paragraph> {
 
 /// What the speaker window shows at a question.
 fn speaker_answer(question: &Action) -> String {
-    let hint = &question.solution.hint;
-    let mut lines = Vec::new();
-    if !hint.is_empty() {
-        lines.push(format!("Hint: {hint}"));
-    }
+    let mut lines: Vec<String> =
+        question.solution.hints.iter().map(|hint| format!("Hint: {hint}")).collect();
     if question.solution.explanation().is_some() {
         lines.extend(answer(question).into_iter().map(|paragraph| paragraph.text));
     }

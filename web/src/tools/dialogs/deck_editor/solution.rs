@@ -1,7 +1,7 @@
 //! The answer, the choices and the hint of a question in the deck editor.
 
 use run_format::check::clean_text;
-use run_format::solution::CHOICES_MIN;
+use run_format::solution::{CHOICES_MIN, HINTS_MAX};
 use run_format::{Action, Solution};
 use yew::{Html, html};
 
@@ -32,6 +32,14 @@ impl Form<'_> {
                 .intent
                 .reform(move |index| set_text(field(SolutionField::Correct(index)), String::new())),
         };
+        let hint = |index: usize| {
+            let (id, label) = match index {
+                0 => (format!("{name}-hint"), "Hint".to_owned()),
+                _ => (format!("{name}-hint-{}", index + 1), format!("Hint {}", index + 1)),
+            };
+            let text = solution.hints.get(index).map_or("", String::as_str);
+            self.input(&id, &label, field(SolutionField::Hint(index)), text)
+        };
         html! {
             <div class="solution-fields">
                 { self.input(
@@ -41,12 +49,7 @@ impl Form<'_> {
                     &solution.answer,
                 ) }
                 if action.is_task() {
-                    { self.input(
-                        &format!("{name}-hint"),
-                        "Hint",
-                        field(SolutionField::Hint),
-                        &solution.hint,
-                    ) }
+                    { for (0..HINTS_MAX.min(solution.hints.len() + 1)).map(hint) }
                 } else {
                     { answer_stop }
                     { rows.view() }
@@ -59,7 +62,7 @@ impl Form<'_> {
 pub(super) fn set(solution: &mut Solution, field: SolutionField, text: String) {
     match field {
         SolutionField::Answer => solution.answer = text,
-        SolutionField::Hint => solution.hint = text,
+        SolutionField::Hint(index) => set_choice(&mut solution.hints, index, text),
         // Another action holds that.
         SolutionField::AnswerAt => {}
         SolutionField::Choice(index) => set_choice(&mut solution.choices, index, text),
@@ -82,8 +85,14 @@ pub(super) fn drop_unfinished(action: &mut Action) {
     let is_complete = correct.is_some() && CHOICES_MIN <= choices.len() && !is_task;
     (solution.choices, solution.correct) =
         if is_complete { (choices, correct) } else { Default::default() };
+    solution.hints = solution
+        .hints
+        .iter()
+        .map(|hint| clean_text(hint))
+        .filter(|hint| !hint.is_empty())
+        .collect();
     if !is_task {
-        solution.hint.clear();
+        (solution.hints, solution.commands, solution.moves) = Default::default();
     }
     if action.question.is_empty() {
         *solution = Solution { reveals: solution.reveals, ..Solution::default() };

@@ -121,7 +121,9 @@ impl Form<'_> {
                         if row.tiles[tile].action.authorship == Authorship::Unchecked {
                             { self.check_note(index, tile) }
                         }
-                        <div class="stop-controls">
+                        <div
+                            class="stop-controls"
+                        >
                             { self.keep_switch(index, tile, fates[tile]) }
                             if let Some(start_us) = start_us {
                                 { self.start_switch(index, tile, start_us, first) }
@@ -160,7 +162,9 @@ impl Form<'_> {
                 if fates.contains(&Fate::Dropped) {
                     <p class="hint" id="slide-dropped">{ DROPPED_HINT }</p>
                 }
-                <label class="form-field">
+                <label
+                    class="form-field"
+                >
                     { "The slide starts at" }
                     <input
                         class="field"
@@ -221,7 +225,7 @@ impl Form<'_> {
 
 fn kind(Tile { action, .. }: &Tile) -> &'static str {
     if action.is_task() {
-        "Task"
+        "Challenge"
     } else if !action.question.is_empty() {
         "Question"
     } else if action.solution.reveals && action.caption.is_empty() {

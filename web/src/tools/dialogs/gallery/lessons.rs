@@ -6,6 +6,7 @@ use catalog::decks::{self, COURSE};
 use run_format::deck::Deck;
 use yew::{Callback, Html, classes, html};
 
+use super::challenges::Challenges;
 use super::sections;
 use crate::features::deck::progress::Progress;
 use crate::ports::shell;
@@ -53,7 +54,8 @@ pub(super) fn course(lessons: &[Lesson], intent: &Callback<Intent>) -> Html {
         html! {
             <>
                 <h3 class="gallery-heading">{ lessons[indices.start].group }</h3>
-                { list(lessons, indices, next, intent) }
+                { list(lessons, indices.clone(), next, intent) }
+                if indices.start == 0 { <Challenges intent={intent.clone()} /> }
             </>
         }
     };

@@ -140,6 +140,9 @@ impl ShareState {
         }
         if *opens == Opens::OwnDeck && self.notes == SpeakerNotes::Included {
             warnings.push("Anyone with this link can read the speaker notes.".to_owned());
+        } else if self.notes == SpeakerNotes::Included && workspace.pane().run.saved.has_solution()
+        {
+            warnings.push("Anyone with this link can read the solution.".to_owned());
         }
         warnings
     }
@@ -174,7 +177,7 @@ pub(crate) fn notes_switch(notes: SpeakerNotes, on_change: &Callback<SpeakerNote
     html! {
         <label class="switch">
             <input type="checkbox" id="include-notes" {checked} {onchange} />
-            { "Include speaker notes" }
+            { "Include speaker notes and solutions" }
         </label>
     }
 }
@@ -240,10 +243,7 @@ impl View<'_> {
             };
             let text = format!("This {subject} is too long for a link. Send it as a file.");
             return html! {
-                <div class="share-field" id="share-too-long">
-                    <p>{ text }</p>
-                    { save }
-                </div>
+                <div class="share-field" id="share-too-long"><p>{ text }</p>{ save }</div>
             };
         };
         let copy = html! {

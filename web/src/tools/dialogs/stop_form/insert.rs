@@ -126,9 +126,11 @@ fn scripted_stops(pause: &NewStop, at_us: u64) -> Result<Vec<Action>, String> {
             let trigger = Trigger::When(goal);
             Ok(vec![asked(task, solution), captioned(trigger, "The goal is reached.")])
         }
-        [true, false] if !goal.is_empty() => Err("A task has no choices. Remove them".to_owned()),
-        [true, false] if question.starts_with(TASK) || !solution.hint.is_empty() => {
-            Err("Enter the condition that solves the task".to_owned())
+        [true, false] if !goal.is_empty() => {
+            Err("A challenge has no choices. Remove them".to_owned())
+        }
+        [true, false] if question.starts_with(TASK) || !solution.hints.is_empty() => {
+            Err("Enter the condition that solves the challenge".to_owned())
         }
         [true, false] if solution.explanation().is_some() => Ok(vec![asked(question, solution)]),
         _ => Err("Enter either a caption, or a question and its answer".to_owned()),
@@ -143,7 +145,8 @@ fn solution(pause: &NewStop) -> Result<Solution, String> {
         return Err("Mark the correct choice".to_owned());
     }
     let [answer, hint] = [&pause.answer, &pause.hint].map(|it| clean_text(it));
-    Ok(Solution { answer, choices, correct, hint, reveals: false })
+    let hints = Vec::from_iter(Some(hint).filter(|hint| !hint.is_empty()));
+    Ok(Solution { answer, choices, correct, hints, ..Solution::default() })
 }
 
 /// Puts these actions into the script. `answer_at` is the index that the stop with the answer has
@@ -156,11 +159,11 @@ fn insert(
 ) -> Result<(), String> {
     let is_task = actions[0].is_task();
     if is_task && run.suspension.is_some() {
-        return Err("A task cannot be added while the script is suspended".to_owned());
+        return Err("A challenge cannot be added while the script is suspended".to_owned());
     }
     // Its goal waits for all actions above it, and holds up the conditions below it.
     if is_task && index < run.script.len() {
-        return Err("A task must come after the last action of the script".to_owned());
+        return Err("A challenge must come after the last action of the script".to_owned());
     }
     if !actions[0].question.is_empty() {
         take_answer_stop(&mut run.script, index);

@@ -112,7 +112,7 @@ impl<'a> Captions<'a> {
             Some(fault) if paused.step < fault.step && !fault.label.nodes().is_empty() => {
                 fault.label.clone().finished().into()
             }
-            _ => actions[index].question.clone(),
+            _ => actions[index].shown_question(),
         })
     }
 

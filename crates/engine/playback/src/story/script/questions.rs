@@ -2,6 +2,8 @@
 
 use protocol::NodeSet;
 use run_format::{Action, Trigger};
+use sim::World;
+use system_api::Cluster;
 use verify::ActionState;
 use view_model::{Task, TaskState, format_duration};
 
@@ -18,11 +20,22 @@ impl<'a> ScriptProgress<'a> {
         let mut reached = self.run.scripted_stops().iter().rev().copied();
         let last = reached.next()?;
         let is_solved = !script[last].is_task();
-        let action = if is_solved { self.scripted_stop_here().and(reached.next())? } else { last };
+        // The whiteboard has no time limit, and does not move on from a win.
+        let is_on_whiteboard = self.run.world().is_whiteboard();
+        if is_solved && !is_on_whiteboard {
+            self.scripted_stop_here()?;
+        }
+        let action = if is_solved { reached.next()? } else { last };
         let goal = (action + 1..script.len()).find(|index| script[*index].is_stop())?;
         let ActionState::Done(start) = self.run.actions()[action] else { return None };
         let until_us = self.saved.until_us;
-        let deadline_us = if start.0 < until_us { until_us } else { start.0 + TASK_US };
+        let deadline_us = if is_on_whiteboard {
+            World::<Cluster>::TIME_MAX.0
+        } else if start.0 < until_us {
+            until_us
+        } else {
+            start.0 + TASK_US
+        };
         let state = match (is_solved, self.at.0 < deadline_us) {
             (true, _) => TaskState::Solved,
             (false, true) => TaskState::Open,
@@ -31,6 +44,11 @@ impl<'a> ScriptProgress<'a> {
         // A question that follows a task is shown as a question.
         let is_task = script[action].is_task() && (!is_solved || script[last].question.is_empty());
         is_task.then_some(Task { action, goal, deadline_us, state })
+    }
+
+    /// Whether the open task, if there is one, lets the reader enter this command.
+    pub fn offers(self, command: &str) -> bool {
+        self.open_task().is_none_or(|task| self.saved.script[task].solution.offers(command))
     }
 
     /// Whether the reader has intervened since the open task was set.
@@ -48,7 +66,7 @@ impl<'a> ScriptProgress<'a> {
             Trigger::When(condition) => condition.as_str(),
             Trigger::At(_) => "",
         };
-        let holds = condition == Trigger::VIOLATION && self.run.violations().is_empty();
+        let holds = condition.ends_with(" violated") && self.run.violations().is_empty();
         let world = self.run.world();
         let state = world
             .config()

@@ -1,0 +1,178 @@
+//! The search for a solution as a job: for the author of a task, and for the last hint.
+
+use playback::{RunEdit, Seek, Simulation, Solver};
+use run_format::{SavedRun, file};
+use serde::{Deserialize, Serialize};
+
+use crate::decks::tasks;
+
+/// The most moves that are tried from where a reader is, and from each earlier position.
+const HINT_MOVES_MAX: u64 = 12_000;
+const EARLIER_MOVES_MAX: u64 = 1_500;
+/// A hint tries this many times fewer where time passes, because a wait has hundreds of steps.
+const TIMED_COST: u64 = 30;
+
+/// Who asks for a solution.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Purpose {
+    /// An author wants a shortest one, and allows this many moves to be tried.
+    Shortest(u64),
+    /// A reader wants any, even if that takes back some moves.
+    Hint,
+}
+
+/// A search, as the page sends it to its worker.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SearchRequest {
+    /// The file of a run with a task. The search begins after its interventions.
+    run: String,
+    purpose: Purpose,
+}
+
+/// How far a search has come.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SearchProgress {
+    /// No solution has this many moves or fewer.
+    pub depth: usize,
+    /// The same with late messages, if those have a search of their own.
+    pub late_depth: Option<usize>,
+    /// The number of moves that were tried.
+    pub tried: u64,
+    /// Whether the search has ended.
+    pub is_finished: bool,
+    /// What it has found.
+    pub advice: Option<Advice>,
+}
+
+/// A way to the goal.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Advice {
+    /// How many of the interventions it keeps.
+    pub kept: usize,
+    /// The commands that follow them.
+    pub commands: Vec<String>,
+}
+
+impl SearchRequest {
+    /// The search from the end of this run's interventions.
+    pub fn new(run: &SavedRun, purpose: Purpose) -> Self {
+        Self { run: file::write(run), purpose }
+    }
+}
+
+impl Purpose {
+    /// What an author's search is allowed by default.
+    pub const MOVES_DEFAULT: u64 = 200_000;
+}
+
+impl SearchProgress {
+    /// What to say if nothing was found. That proves nothing, so it never says more.
+    pub fn failure(&self) -> String {
+        let moves = if self.depth == 1 { "move" } else { "moves" };
+        let late = self.late_depth.map(|depth| format!(", or {depth} with late messages"));
+        format!("Nothing was found: not within {} {moves}{}.", self.depth, late.unwrap_or_default())
+    }
+}
+
+/// A search that runs in slices.
+#[expect(missing_debug_implementations, reason = "it holds many worlds")]
+pub struct Search {
+    simulation: Simulation,
+    /// They take turns. The second, if there is one, has late messages.
+    solvers: Vec<Solver>,
+    purpose: Purpose,
+    /// The most moves to try from the present position.
+    tried_max: u64,
+    /// The moves that were tried from later ones.
+    tried_before: u64,
+}
+
+impl Search {
+    /// The error is a message for the user.
+    pub fn new(SearchRequest { run, purpose }: &SearchRequest) -> Result<Self, String> {
+        let run = run_format::read(run)?;
+        let mut simulation = crate::open(&SavedRun { position: None, ..run })?;
+        tasks::seek_task(&mut simulation)?;
+        while simulation.interventions_made() < simulation.interventions().len() {
+            simulation.seek(Seek::Step, 1);
+        }
+        let solvers = solvers_of(&simulation)?;
+        let tried_max = match purpose {
+            Purpose::Shortest(tried_max) => *tried_max,
+            Purpose::Hint => HINT_MOVES_MAX / cost_of_move(&simulation),
+        };
+        Ok(Self { simulation, solvers, purpose: *purpose, tried_max, tried_before: 0 })
+    }
+
+    /// Tries about this many more moves, or fewer where they cost more.
+    pub fn advance(&mut self, moves: u64) -> SearchProgress {
+        let until =
+            self.tried_max.min(self.tried() + moves.div_ceil(cost_of_move(&self.simulation)));
+        let mut commands = None;
+        while commands.is_none() && self.tried() < until {
+            let open = self.solvers.iter_mut().filter(|solver| !solver.is_exhausted());
+            let Some(solver) = open.min_by_key(|solver| solver.tried()) else { break };
+            commands = solver.search(solver.tried() + 1);
+        }
+        let commands = commands.or_else(|| self.rest_of_solution());
+        let kept = self.simulation.interventions_made();
+        let is_spent =
+            self.tried_max <= self.tried() || self.solvers.iter().all(Solver::is_exhausted);
+        let mut progress = SearchProgress {
+            depth: self.solvers[0].depth(),
+            late_depth: self.solvers.get(1).map(Solver::depth),
+            tried: self.tried_before + self.tried(),
+            is_finished: commands.is_some() || is_spent,
+            advice: commands.map(|commands| Advice { kept, commands }),
+        };
+        if progress.advice.is_none() && is_spent && self.purpose == Purpose::Hint {
+            progress.is_finished = self.take_back().is_none();
+        }
+        progress
+    }
+
+    fn tried(&self) -> u64 {
+        self.solvers.iter().map(Solver::tried).sum()
+    }
+
+    /// Searches to the end.
+    pub fn finish(mut self) -> SearchProgress {
+        loop {
+            let progress = self.advance(self.tried_max);
+            if progress.is_finished {
+                return progress;
+            }
+        }
+    }
+
+    /// The shortest end of the written solution that wins from here, which spares a reader the wait.
+    fn rest_of_solution(&self) -> Option<Vec<String>> {
+        if self.purpose != Purpose::Hint {
+            return None;
+        }
+        let script = self.simulation.script();
+        let written = &script.actions()[script.task()?.action].solution.commands;
+        let mut ends = (0..written.len()).rev().map(|start| &written[start..]);
+        ends.find(|end| self.solvers[0].is_solved_by(end)).map(<[String]>::to_vec)
+    }
+
+    /// Goes on from the position before the last move, if there is one.
+    fn take_back(&mut self) -> Option<()> {
+        self.simulation.change(RunEdit::Undo).ok()?;
+        self.tried_before += self.tried();
+        self.solvers = solvers_of(&self.simulation).ok()?;
+        self.tried_max = EARLIER_MOVES_MAX / cost_of_move(&self.simulation);
+        Some(())
+    }
+}
+
+fn cost_of_move(simulation: &Simulation) -> u64 {
+    if simulation.setup().config().system.spec().whiteboard.is_timed { TIMED_COST } else { 1 }
+}
+
+fn solvers_of(simulation: &Simulation) -> Result<Vec<Solver>, String> {
+    let solver =
+        simulation.solver().ok_or("The search needs a task that is open on the whiteboard")?;
+    let with_late_messages = solver.with_late_messages();
+    Ok(std::iter::once(solver).chain(with_late_messages).collect())
+}

@@ -1,0 +1,210 @@
+//! Every level can be won as written, by no fewer moves, and not with its rule.
+
+use playback::{OpensAt, Simulation};
+use run_format::deck::{Content, Deck};
+use run_format::{SavedRun, link};
+use synod_catalog::challenges::{
+    self, Advice, Draft, Purpose, Search, SearchProgress, SearchRequest,
+};
+use synod_catalog::decks::{self, CHALLENGES, tasks};
+use synod_catalog::{SYSTEMS, playground};
+use view_model::TaskState;
+
+/// Each level with its id. The last one cannot be won.
+fn levels() -> Vec<(String, SavedRun)> {
+    let run_of = |content| {
+        if let Content::Run(runs) = content { runs.0 } else { panic!("a level is a run") }
+    };
+    CHALLENGES.deck().slides.into_iter().map(|slide| (slide.id, run_of(slide.content))).collect()
+}
+
+fn level(id: &str) -> SavedRun {
+    levels().into_iter().find(|(own, _)| own == id).unwrap().1
+}
+
+fn attempt(run: &SavedRun, commands: &[impl AsRef<str>]) -> (Simulation, TaskState) {
+    let mut simulation = synod_catalog::open(run).unwrap();
+    let task = tasks::attempt(&mut simulation, commands)
+        .unwrap_or_else(|reason| panic!("{}: {reason}", run.title));
+    (simulation, task.state)
+}
+
+fn search(run: &SavedRun, purpose: Purpose) -> SearchProgress {
+    Search::new(&SearchRequest::new(run, purpose)).unwrap().finish()
+}
+
+fn board(system: &str, settings: &[(&str, &str)], moves: &[&str]) -> Simulation {
+    let mut run = playground::start_on_whiteboard(system).unwrap();
+    for (key, value) in settings {
+        synod_catalog::change_setting(&mut run, key, value).unwrap();
+    }
+    let mut simulation =
+        synod_catalog::open(&playground::restart_on_whiteboard(run).unwrap()).unwrap();
+    simulation.seek_through_violations(playback::Seek::SavedPosition);
+    moves.iter().for_each(|command| simulation.intervene(command).unwrap());
+    simulation.finish_move();
+    simulation
+}
+
+#[test]
+fn solution_wins_with_its_last_move_and_not_with_the_rule() {
+    let mut levels = levels();
+    assert!(tasks::solution(&levels.pop().unwrap().1).is_empty() && 20 <= levels.len());
+    for (id, run) in levels {
+        let solution = tasks::solution(&run);
+        let (start, state) = attempt(&run, &solution[..0]);
+        assert!(state == TaskState::Open && start.whiteboard().violated().is_empty(), "{id}");
+        assert_eq!(attempt(&run, &solution[..solution.len() - 1]).1, TaskState::Open, "{id}");
+        let (won, state) = attempt(&run, solution);
+        assert_eq!(state, TaskState::Solved, "{id}");
+        assert_eq!(won.setup().config().settings.bug().map(|bug| bug.name), Some(&*id));
+
+        let replay = challenges::with_rule(&won).unwrap().run;
+        let made: Vec<_> = replay.interventions.iter().map(|made| &made.command).collect();
+        let (correct, state) = attempt(&tasks::unplayed(&replay), &made);
+        assert!(state == TaskState::Open && correct.whiteboard().violated().is_empty(), "{id}");
+        assert_eq!(challenges::from_start(&replay).config, won.save(OpensAt::Start).config, "{id}");
+    }
+}
+
+#[test]
+#[ignore = "slow: searches every level"]
+fn best_score_is_the_shortest() {
+    let mut confirmed = 0;
+    for (id, run) in levels() {
+        // A move of ZooKeeper has up to 30,000 steps.
+        let tries = if run.system == "zookeeper" { 400 } else { test_tier::pick(6_000, 200_000) };
+        let (written, progress) =
+            (tasks::solution(&run).len(), search(&run, Purpose::Shortest(tries)));
+        if let Some(Advice { commands, .. }) = &progress.advice {
+            assert_eq!(commands.len(), written, "{id}: {commands:?}");
+            assert_eq!(attempt(&run, commands).1, TaskState::Solved, "{id}");
+        }
+        // It is the best, too, if there is none with one move fewer.
+        confirmed += usize::from(progress.advice.is_some() || progress.depth + 1 == written);
+    }
+    assert!(16 <= confirmed, "{confirmed}");
+}
+
+#[test]
+fn level_refuses_the_moves_that_it_does_not_offer() {
+    let (mut simulation, _) = attempt(&level("logs-not-compared"), &[""; 0]);
+    for trick in [
+        "wipe s2",
+        "live",
+        "crash s1",
+        "timeout s2 heard by s3 before fsync",
+        "timeout s2 heard by all; wipe s3",
+    ] {
+        let reason = simulation.what_if(trick).unwrap_err().to_string();
+        assert!(reason.contains("not one of the moves"), "{trick}: {reason}");
+    }
+    assert_eq!(simulation.interventions(), []);
+}
+
+#[test]
+fn other_violation_is_only_progress() {
+    let run = level("prepare-not-promised");
+    let (simulation, state) = attempt(&run, &tasks::solution(&run)[..3]);
+    assert_eq!(
+        (simulation.whiteboard().violated(), state),
+        (vec!["Kept promises"], TaskState::Open)
+    );
+}
+
+#[test]
+fn hint_goes_on_from_the_reader_or_takes_moves_back() {
+    let hint = |id, moves: &[&str]| {
+        let (simulation, _) = attempt(&level(id), moves);
+        search(&simulation.save(OpensAt::Start), Purpose::Hint).advice.unwrap()
+    };
+    let onward = hint("second-vote", &["timeout s2 heard by s3"]);
+    assert_eq!((onward.kept, onward.commands.len()), (1, 1));
+    // Once its watch is set, no deletion escapes c2.
+    assert_eq!(hint("list-then-watch", &["send c2", "send c2"]).kept, 1);
+}
+
+#[test]
+fn played_moves_become_a_challenge() {
+    let moves = [
+        "timeout s1 heard by all",
+        "c1 put x 7 to s1 heard by s2",
+        "timeout s3 heard by s2",
+        "crash s1",
+    ];
+    let played = board("raft", &[("servers", "3"), ("bug", "logs-not-compared")], &moves);
+    let draft = Draft {
+        start: 1,
+        condition: "Leader Completeness violated".to_owned(),
+        ..Draft::default()
+    };
+    let run = challenges::from_moves(&played, &draft).unwrap();
+    assert_eq!(tasks::solution(&run), &moves[1..3]);
+    assert_eq!(tasks::fault_of_solution(&link::decode(&link::encode(&run)).unwrap()), None);
+    assert!(
+        challenges::from_moves(&played, &Draft { start: 3, ..draft })
+            .unwrap_err()
+            .contains("at the start")
+    );
+
+    let deck = Deck { slides: vec![Content::Run(Box::new((run, None))).into()], ..Deck::default() };
+    let has_solution = |deck: &Deck| run_format::deck::write(deck).contains("solution = ");
+    assert!(has_solution(&deck) && !has_solution(&decks::for_audience(&deck)));
+    assert!(has_solution(&decks::for_audience(&CHALLENGES.deck())));
+}
+
+#[test]
+#[ignore = "slow: searches four moves deep"]
+fn search_answers_whether_an_event_can_happen() {
+    let ask = |simulation: &Simulation, condition: &str, tries| {
+        let draft = Draft {
+            start: simulation.interventions().len(),
+            condition: condition.to_owned(),
+            ..Draft::default()
+        };
+        search(&challenges::from_moves(simulation, &draft).unwrap(), Purpose::Shortest(tries))
+    };
+    let length = |progress: SearchProgress| progress.advice.map(|advice| advice.commands.len());
+    let raft = board(
+        "raft",
+        &[("servers", "3")],
+        &["timeout s1 heard by all", "c1 put x 7 to s1 heard by all without replies"],
+    );
+    let deposed = ask(&raft, "s2 leads, then s1 committed 1", 60_000).advice.unwrap().commands;
+    assert!(matches!(&deposed[..], [_, reply] if reply.contains(">s1#")), "{deposed:?}");
+    let paxos = board("paxos", &[], &[]);
+    assert_eq!(length(ask(&paxos, "a1 accepted pizza, then a1 accepted sushi", 60_000)), Some(4));
+    let never = ask(&paxos, "agreement violated", 1_000);
+    assert!(never.advice.is_none() && never.failure().contains("not within"), "{never:?}");
+}
+
+#[test]
+#[ignore = "slow: goes through all bugs"]
+fn every_bug_with_an_adversary_has_a_challenge() {
+    let mut without = Vec::new();
+    for (entry, bug) in
+        SYSTEMS.iter().flat_map(|entry| entry.bugs.iter().map(move |bug| (entry, bug)))
+    {
+        if !challenges::exists(bug) {
+            without.push(bug.name);
+        } else if challenges::level(entry, bug).is_none() {
+            let run = challenges::of_bug(entry, bug)
+                .unwrap_or_else(|reason| panic!("{}: {reason}", bug.name));
+            assert_eq!(run_format::validate(&run), Ok(()), "{}", bug.name);
+            let task = tasks::seek_task(&mut synod_catalog::open(&run).unwrap()).unwrap();
+            assert_eq!(task.state, TaskState::Open, "{}", bug.name);
+        }
+    }
+    for name in ["fixed-timeout", "herd", "global-sequence", "keep-alive-once"] {
+        assert!(without.contains(&name), "{name}");
+    }
+}
+
+#[test]
+fn lessons_link_to_the_first_level_of_their_system() {
+    for entry in SYSTEMS {
+        let first = levels().into_iter().find(|(_, run)| run.system == entry.name);
+        let link = first.map(|(id, _)| format!("#deck=challenges&slide={id}"));
+        assert_eq!(challenges::link_for_system(entry.name), link);
+    }
+}
