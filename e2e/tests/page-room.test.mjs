@@ -36,7 +36,7 @@ test("text has the widths that the layout measures, and figures can be tabular",
 });
 
 test("the page starts without its font if that fails to load", async () => {
-  const page = await synod.openPage({ prepare: (page) => page.route("**/*.woff", (route) => route.abort()) });
+  const page = await synod.openPage({ prepare: (page) => page.route("**/*.woff2", (route) => route.abort()) });
   assert.ok(await page.isVisible("#actor-0"));
   await page.abandon();
 });

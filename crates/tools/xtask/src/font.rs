@@ -1,5 +1,5 @@
 //! Builds the page's font: Inter in all weights, reduced to the characters that the layout can
-//! measure, as a WOFF file.
+//! measure, as a WOFF2 file.
 //!
 //! The subset has no kerning and no ligatures, so the width of a text is the sum of its advances.
 
@@ -10,8 +10,8 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
 use font_subset::{Font, OpenTypeReader};
-use miniz_oxide::deflate::compress_to_vec_zlib;
 use ttf_parser::Face;
+use ttf2woff2::BrotliQuality;
 
 use self::advances::ADVANCES;
 
@@ -22,14 +22,14 @@ const TABULAR_DIGITS: RangeInclusive<char> = '\u{e071}'..='\u{e07a}';
 type Tables = BTreeMap<[u8; 4], Vec<u8>>;
 
 /// The font file.
-pub(crate) fn woff() -> Vec<u8> {
+pub(crate) fn woff2() -> Vec<u8> {
     let subset = subset();
     let reader = OpenTypeReader::new(&subset).expect("the subset is a font");
     let tag = |name: String| name.into_bytes().try_into().expect("a tag has four bytes");
     let mut tables: Tables =
         reader.raw_tables().map(|(name, table)| (tag(name.to_string()), table.to_vec())).collect();
     tables.insert(*b"GSUB", tabular_figures(&subset));
-    pack(&tables)
+    ttf2woff2::encode(&true_type(&tables), BrotliQuality::default()).expect("the tables are a font")
 }
 
 /// The glyphs that the page needs, as a TrueType font.
@@ -55,38 +55,18 @@ fn tabular_figures(font: &[u8]) -> Vec<u8> {
     [header, scripts, features, lookups, words(&substitutes), words(&coverage)].concat()
 }
 
-/// Compresses the tables into a file of the format [WOFF 1.0](https://www.w3.org/TR/WOFF/).
-fn pack(tables: &Tables) -> Vec<u8> {
+/// Joins the tables into a TrueType file. WOFF2 keeps no checksums or search ranges, so they are zero.
+fn true_type(tables: &Tables) -> Vec<u8> {
     let long = |value: usize| u32::try_from(value).expect("the font is small").to_be_bytes();
-    let start = 44 + 20 * tables.len();
-    let (mut directory, mut data) = (Vec::new(), Vec::<u8>::new());
-    let mut unpacked = 12 + 16 * tables.len();
+    let start = 12 + 16 * tables.len();
+    let mut directory = [long(0x1_0000), long(tables.len() << 16), long(0)].concat();
+    let mut data = Vec::<u8>::new();
     for (tag, table) in tables {
-        let compressed = compress_to_vec_zlib(table, 9);
-        let stored = if compressed.len() < table.len() { &compressed } else { table };
-        let [offset, length] = [start + data.len(), stored.len()].map(long);
-        directory.extend([*tag, offset, length, long(table.len()), checksum(*tag, table)].concat());
-        data.extend(stored);
+        directory.extend([*tag, long(0), long(start + data.len()), long(table.len())].concat());
+        data.extend(table);
         data.resize(data.len().next_multiple_of(4), 0);
-        unpacked += table.len().next_multiple_of(4);
     }
-    let (true_type, count) = (long(0x1_0000), long(tables.len() << 16));
-    let mut header =
-        [*b"wOFF", true_type, long(start + data.len()), count, long(unpacked)].concat();
-    // No version, metadata or private data.
-    header.resize(44, 0);
-    [header, directory, data].concat()
-}
-
-fn checksum(tag: [u8; 4], table: &[u8]) -> [u8; 4] {
-    let mut padded = table.to_vec();
-    padded.resize(table.len().next_multiple_of(4), 0);
-    if tag == *b"head" {
-        // The checksum of the whole font does not count.
-        padded[8..12].fill(0);
-    }
-    let words = padded.as_chunks().0.iter().map(|word| u32::from_be_bytes(*word));
-    words.fold(0, u32::wrapping_add).to_be_bytes()
+    [directory, data].concat()
 }
 
 #[cfg(test)]
@@ -97,7 +77,7 @@ mod tests {
 
     #[test]
     fn font_fits_budget() {
-        let bytes = woff().len();
+        let bytes = woff2().len();
         assert!(bytes <= 100_000, "{bytes} bytes");
     }
 

@@ -61,7 +61,7 @@ pub(crate) const TARGET: &str = "wasm32-unknown-unknown";
 const WASM: &str = "synod-web_bg.wasm";
 const GLUE: &str = "synod-web.js";
 /// The font and the table of titles, as `index.html` names them.
-const FONT: &str = "inter.woff";
+const FONT: &str = "inter.woff2";
 const TITLES: &str = "titles.json";
 /// The page as a single file, which works without a server.
 pub(crate) const SINGLE_FILE: &str = "synod.html";
@@ -314,7 +314,7 @@ fn finish(page: &str, bindings: &Bindings, pages: Option<&Pages>, folder: &Path)
         let mime_type = match name.rsplit_once('.') {
             Some((_, "js")) => "text/javascript",
             Some((_, "css")) => "text/css",
-            Some((_, "woff")) => "font/woff",
+            Some((_, "woff2")) => "font/woff2",
             Some((_, "json")) => "application/json",
             Some((_, "txt")) => "text/plain;charset=utf-8",
             Some((_, "bin")) => "application/octet-stream",
@@ -341,7 +341,7 @@ fn assemble(
 ) -> TaskResult<String> {
     let glue = emit(GLUE, without_comment_lines(&bindings.glue).as_bytes())?;
     let wasm = emit(WASM, &bindings.wasm)?;
-    let font = emit(FONT, &font::woff())?;
+    let font = emit(FONT, &font::woff2())?;
     let titles = emit(TITLES, titles::json()?.as_bytes())?;
     let parts = format!("data-parts='{}'", list_parts(bindings, &mut emit)?);
     let bytes = format!("data-wasm-bytes=\"{}\"", bindings.wasm.len());
@@ -395,10 +395,15 @@ fn bundle_styles(
         let (path, rest) = piece.split_once("\">").ok_or_else(|| {
             Failure("index.html has an unclosed link to a style sheet".to_owned())
         })?;
-        styles.extend(without_comment_lines(&read(&root().join(path))?).bytes());
+        styles.extend(without_spaces(&without_comment_lines(&read(&root().join(path))?)).bytes());
         after.push_str(rest.trim_start());
     }
     Ok(format!("{before}{LINK}{}\">\n{after}", emit("style.css", &styles)?))
+}
+
+/// A style sheet without the spaces around its declarations. None of its strings has such a space.
+fn without_spaces(css: &str) -> String {
+    css.replace(": ", ":").replace("; }", "}").replace("; ", ";").replace(" { ", "{")
 }
 
 /// A style sheet or a script without the comments that begin a line, which are up to a third of its
@@ -455,6 +460,11 @@ mod tests {
     fn code_loses_only_comments() {
         let css = "/* One. */\n// Line.\na { b: c; }\n  /* Two\n  lines. */ d { }\ne { content: '/*'; }\n";
         assert_eq!(without_comment_lines(css), "a { b: c; }\n d { }\ne { content: '/*'; }\n");
+    }
+
+    #[test]
+    fn style_keeps_the_spaces_of_selectors_and_values() {
+        assert_eq!(without_spaces("a :is(b) { c: 1 + 2; d: e; }"), "a :is(b){c:1 + 2;d:e}");
     }
 
     #[test]

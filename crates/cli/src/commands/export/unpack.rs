@@ -36,7 +36,7 @@ fn asset(url: &str) -> Option<(String, Vec<u8>)> {
     let extension = match media_type {
         "text/javascript" => "js",
         "text/css" => "css",
-        "font/woff" => "woff",
+        "font/woff2" => "woff2",
         "application/json" => "json",
         "application/wasm" => "wasm",
         "text/plain;charset=utf-8" => "txt",
