@@ -7,9 +7,9 @@ import { jumpToPausePoint, showAnswer } from "./playback.mjs";
 const DECKS = new URL("../../crates/systems/catalog/decks/", import.meta.url);
 const LESSONS = new URL("../../crates/systems/javascript/lessons/", import.meta.url);
 const lessons = readdirSync(LESSONS, { withFileTypes: true }).filter((entry) => entry.isDirectory());
-/** The file of each built-in deck, by the deck's name. */
+/** The file of each lesson, by the deck's name. The challenges are none, and have no stops to page through. */
 export const FILES = new Map([
-  ...readdirSync(DECKS).map((file) => [file.replace(".toml", ""), new URL(file, DECKS)]),
+  ...readdirSync(DECKS).filter((file) => file !== "challenges.toml").map((file) => [file.replace(".toml", ""), new URL(file, DECKS)]),
   ...lessons.map(({ name }) => [name, new URL(`${name}/deck.toml`, LESSONS)]),
 ]);
 

@@ -121,7 +121,8 @@ for (const [index, path] of ARTICLES.entries()) {
     for (const { pathname, hash } of links.map((link) => new URL(link))) {
       const file = pathname.replace("/a/b/", "").replace(/(^|\/)$/, "$1index.html");
       assert.ok(statSync(DIST + file).isFile());
-      const slide = /slide=([\w-]+)/.exec(hash)?.[1];
+      // `crates/systems/catalog/tests/challenges.rs` checks the links to the levels, which are in no article.
+      const slide = hash.startsWith("#deck=challenges") ? undefined : /slide=([\w-]+)/.exec(hash)?.[1];
       assert.ok(file === "index.html" ? !slide || ids.includes(`#${slide}`) : hash === "" || ids.includes(hash), `${path}: ${hash}`);
     }
     // Each picture is one image with a title, and checking its thousands of shapes would take minutes.
