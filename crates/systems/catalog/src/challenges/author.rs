@@ -63,6 +63,8 @@ pub fn from_moves(played: &Simulation, draft: &Draft) -> Result<SavedRun, String
     }
     run.script.push(win(&last, "The goal is reached."));
     "Challenge".clone_into(&mut run.title);
+    // A spotlight on the nodes that the goal names would dim those that have to move.
+    run.presentation.focus = Some(Vec::new());
     validate(&run).map_err(|error| error.to_string())?;
 
     let commands: Vec<String> = later.iter().map(|it| it.command.clone()).collect();
