@@ -18,7 +18,7 @@ use crate::output;
 /// algorithms as their papers have them: Raft with fixed members and without no-ops, and Paxos with
 /// the quorum sizes of the run.
 ///
-/// For a run with a task on the whiteboard, it prints the fewest moves that reach the goal, and a link.
+/// For a run with a task on the whiteboard, it prints moves that reach the goal, and a link.
 ///
 /// The exit status is 0 if the state can occur or the goal can be reached, 1 if it cannot, and 2 if that is unknown.
 #[derive(clap::Args)]
