@@ -13,8 +13,6 @@ const server = await serve();
 const browser = await launch();
 try {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
-  // Only all controls show the counter that says when the stops are known.
-  await page.addInitScript(() => localStorage.setItem("synod.controls", "all"));
   await page.goto(server.url);
   await page.waitForFunction(() => document.documentElement.dataset.parts);
   const results = [];
@@ -25,7 +23,7 @@ try {
     }
   }
   if (results.length === 0) {
-    throw new Error("No crash has shown the counter of its consequences");
+    throw new Error("No crash has suspended its script");
   }
   console.log(`faults ${results.length}`);
   for (const figure of ["caption_ms", "frame_ms", "plan_ms"]) {
@@ -50,7 +48,7 @@ async function crashLeader(name) {
   const nextFrame = () => new Promise((done) => requestAnimationFrame(done));
   /** @param {string} key */
   const press = (key) => document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
-  const counter = () => document.querySelector('[aria-label="Consequences"] .pause-number')?.textContent;
+  const isOffScript = () => document.getElementById("do-back-to-plan") !== null;
   // Yew spreads a long render over tasks. A key that came before their end would also wait for them.
   const painted = async () => {
     for (let frames = 0; frames < 4; frames += 1) {
@@ -68,14 +66,17 @@ async function crashLeader(name) {
   await painted();
 
   let shown = 0;
-  const observer = new MutationObserver(() => (shown ||= counter() ? performance.now() : 0));
+  const observer = new MutationObserver(() => (shown ||= isOffScript() ? performance.now() : 0));
   observer.observe(document.body, { childList: true, subtree: true });
   const began = performance.now();
   press("x");
   let frame_ms = 0;
-  for (let frames = 0; shown ? counter().endsWith("…") : frames < 10; frames += 1) {
+  let isPlanning = true;
+  for (let frames = 0; shown ? isPlanning : frames < 10; frames += 1) {
     await nextFrame();
-    frame_ms = Math.max(frame_ms, synod.state().frame_ms);
+    const state = synod.state();
+    frame_ms = Math.max(frame_ms, state.frame_ms);
+    isPlanning = state.frame.what_if?.count === null;
   }
   observer.disconnect();
   return shown ? { caption_ms: shown - began, frame_ms, plan_ms: performance.now() - began } : null;

@@ -27,8 +27,8 @@ const STAGES = {
   both: { lab: "raft", delay: "constant 10ms", config: ["servers = 5", "clients = 2", ...view("both")], packetsMin: 1 },
   // 25 servers in JavaScript, with the strip.
   gossip: { link: "#deck=gossip&slide=fan-out", config: [], packetsMin: 25, isAlone: true },
-  // The most costly picture of a lesson in Rust, in the simple player. All others have all controls.
-  simple: { link: "#scenario=election", config: [], packetsMin: 1, controls: "simple" },
+  // The most costly picture of a lesson in Rust.
+  simple: { link: "#scenario=election", config: [], packetsMin: 1 },
   // Playgrounds under chaos, after these clicks.
   "play-raft": { link: "#play=raft", packetsMin: 1, clicks: ["chaos"] },
   "play-raft-rules": { link: "#play=raft", packetsMin: 1, clicks: ["do-algorithm", "chaos"] },
@@ -80,12 +80,11 @@ function quantile(values, part) {
 /**
  * Plays a run in a new page.
  * @param {string} run
- * @param {{ controls?: string, isAlone?: boolean, clicks?: string[] }} options the level of the player, as the page stores it, whether to end a comparison, and the ids of buttons to press
+ * @param {{ isAlone?: boolean, clicks?: string[] }} options whether to end a comparison, and the ids of buttons to press
  * @returns {Promise<{ packets: number, times: number[] }>} the most messages in flight, and the time of each frame
  */
-async function play(run, { controls = "all", isAlone = false, clicks = [] }) {
+async function play(run, { isAlone = false, clicks = [] }) {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
-  await page.addInitScript((controls) => localStorage.setItem("synod.controls", controls), controls);
   await page.addInitScript(timeCallbacks);
   await page.goto(server.url);
   await page.waitForFunction(() => document.documentElement.dataset.parts);

@@ -20,8 +20,8 @@ export const place = (page) =>
     const text = (selector) => document.querySelector(selector)?.textContent ?? "";
     const stop = document.querySelector(".bar-progress")?.ariaLabel.replace(/^Stop (\d+) of /, "$1/");
     return {
-      slide: /\d+ of \d+/.exec(text("#do-overview") + document.querySelector("#do-overview")?.title)?.[0] ?? "",
-      pause: stop ?? text(".pause-number").replace(/^Stop /, ""),
+      slide: text("#do-overview"),
+      pause: stop ?? "",
       text: text(".slide-title") || text(".slide-intro h2") || text(".headline"),
       button: text("#do-continue"),
     };

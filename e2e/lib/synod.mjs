@@ -72,7 +72,6 @@ export async function start() {
  * Opens the page as a new visitor. `prepare(page)` runs before the address is opened: routes, init scripts.
  * With `ready: false` the page is returned as soon as the document has loaded.
  * With `home: true` the home page stays, which otherwise gives way to the player.
- * The visitor has chosen all controls, unless `isSimple` leaves the choice open as it is for a newcomer.
  * With `settles: false` keys and clicks do not wait for their effect.
  * A page that `isQuick`, as most are in the default tier, fetches only the parts that it needs, and has a clock that
  * can skip (`clock.mjs`). Without `prepare`, it may be reused (`reuse.mjs`).
@@ -80,11 +79,11 @@ export async function start() {
  */
 async function openPage({ browser, server, idle }, options = {}) {
   const { hash = "", size = SIZES.desktop, theme = "light", reducedMotion = false, touch = false } = options;
-  const { ready = true, home = false, settles = true, isSimple = false, mayHaveRunCode = false, prepare } = options;
+  const { ready = true, home = false, settles = true, mayHaveRunCode = false, prepare } = options;
   const { isQuick = pick(settles, false) } = options;
   const url = server.url + (hash ? `#${hash.replace(/^#/, "")}` : "");
   const media = { colorScheme: theme === "dark" ? "dark" : "light", reducedMotion: reducedMotion ? "reduce" : "no-preference" };
-  const stored = { ...(theme === "projector" && { "synod.theme": "projector" }), ...(!isSimple && { "synod.controls": "all" }) };
+  const stored = theme === "projector" ? { "synod.theme": theme } : {};
   const isReusable = isQuick && settles && ready && !prepare;
 
   let page = isReusable ? idle.take({ touch, mayHaveRunCode }) : undefined;

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
+import { chooseSystem } from "../lib/controls.mjs";
 import { forward, isEnd, place } from "../lib/decks.mjs";
 import { api, axe, isReady, screenshot, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
@@ -53,11 +54,11 @@ test("a three-slide talk with a question opens from its link with the same runs 
   assert.deepEqual(await page.locator(".choice > :last-child").allTextContents(), Object.values(choices));
   await api(page).seek(550_000);
   await page.keyboard.press("x");
-  await page.waitForSelector(".suspended");
+  await page.waitForSelector("#do-back-to-plan");
   await page.keyboard.press("Shift+A");
   // The author's fault is now part of the slide, and no departure from it.
-  await page.waitForSelector(".suspended", { state: "detached" });
-  await page.selectOption("#system-field", "paxos");
+  await page.waitForSelector("#do-back-to-plan", { state: "detached" });
+  await chooseSystem(page, "paxos");
   await api(page).pause();
   await api(page).seek(60_000);
   await addPause(page, { caption: "The acceptors reply." });
@@ -98,14 +99,14 @@ test("a three-slide talk with a question opens from its link with the same runs 
   assert.match(outcome.text, /took over/);
   assert.equal(own[1].digest, outcome.digest, "the answer is at the outcome of the fault");
 
-  const reader = await synod.openPage({ hash: link.split("#")[1], isSimple: true });
+  const reader = await synod.openPage({ hash: link.split("#")[1] });
   assert.deepEqual(await stops(reader), presented);
   await reader.done();
   await page.done();
 });
 
 test("pauses go to the edited slide through a reload and Back, and move nothing", async () => {
-  const page = await synod.openPage({ hash: "make", isSimple: true });
+  const page = await synod.openPage({ hash: "make" });
   assert.equal(await page.isDisabled("#do-present-draft"), true);
   await page.click("#deck-add-card");
   await page.click("#deck-add-run");
@@ -146,7 +147,7 @@ test("pauses go to the edited slide through a reload and Back, and move nothing"
 });
 
 test("Present in a playground leads to the editor, and so does a click on a caption", async () => {
-  const page = await synod.openPage({ hash: "play=raft", isSimple: true });
+  const page = await synod.openPage({ hash: "play=raft" });
   await api(page).pause();
   await api(page).seek(500_000);
   await page.keyboard.press("x");
@@ -163,7 +164,7 @@ test("Present in a playground leads to the editor, and so does a click on a capt
 });
 
 test("a story with named nodes continues on a new slide, where its partition can be healed", async () => {
-  const page = await synod.openPage({ hash: "play=etcd", isSimple: true });
+  const page = await synod.openPage({ hash: "play=etcd" });
   await api(page).pause();
   await api(page).seek(3_500_000);
   if (!(await page.isVisible("#cluster-names"))) {

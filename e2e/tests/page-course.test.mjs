@@ -35,7 +35,7 @@ for (const [name, file] of FILES) {
   for (const screen of pick(SAMPLE[name] ?? [], [IN_HALL, ON_PHONE])) {
     test(`PageDown alone visits every slide and pause point of ${name}, legible ${screen.where}`, async () => {
       const slides = readFileSync(file, "utf8").match(/^\[\[slide\]\]/gm).length;
-      const page = await synod.openPage({ hash: `deck=${name}${screen.options}`, size: screen.size, isSimple: true, prepare });
+      const page = await synod.openPage({ hash: `deck=${name}${screen.options}`, size: screen.size, prepare });
       const stops = await walkLegibly(page, screen.sizesMin);
       const counters = Array.from({ length: slides }, (_, index) => `${index + 1} of ${slides}`);
       assert.deepEqual([...new Set(stops.map((stop) => stop.slide))], counters);
@@ -64,7 +64,7 @@ test("the first run of a deck is legible in a hall, at its last pause point", as
 
 test("compared clusters with hidden clients are legible on a phone", async () => {
   const hash = "deck=operations&slide=five-instead-of-three&pause=2";
-  const page = await synod.openPage({ hash, size: ON_PHONE.size, isSimple: true, prepare });
+  const page = await synod.openPage({ hash, size: ON_PHONE.size, prepare });
   assert.equal((await place(page)).pause, "2/6");
   assert.deepEqual(await problemsAtRest(page, ON_PHONE.sizesMin), []);
   await page.done();

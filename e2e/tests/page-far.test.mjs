@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { chooseSystem, shownSystem } from "../lib/controls.mjs";
 import { recorded } from "../lib/scenarios.mjs";
 import { api, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
@@ -14,8 +15,6 @@ before(async () => {
 });
 after(() => synod.stop());
 
-const shown = (page) => page.locator("#system-field").inputValue();
-
 test("a system is chosen by keyboard; its run plays, steps back, and is shared with its faults", async () => {
   const page = await synod.openPage();
   const { digest, seek, back, step, pause, inject, link, state } = api(page);
@@ -23,7 +22,7 @@ test("a system is chosen by keyboard; its run plays, steps back, and is shared w
   await page.waitForFunction(() => document.activeElement.id === "system-field");
   await page.keyboard.press("ArrowDown");
   await page.waitForFunction(() => window.synod.state().frame.scene.actors[0].name === "s1" && 0 < window.synod.state().step);
-  await eventually.equal(() => shown(page), "zookeeper");
+  await eventually.equal(() => shownSystem(page), "zookeeper");
   await pause();
   await seek(3e6);
   assert.deepEqual(await inject("crash leader"), { ok: true, error: null });
@@ -45,7 +44,7 @@ test("a system is chosen by keyboard; its run plays, steps back, and is shared w
   await other.waitForFunction(() => window.synod.state().at_us > 3e6 && !window.synod.state().is_seeking);
   assert.equal(await api(other).digest(), next, "the link replays it");
   assert.equal((await api(other).state()).playing, false, "it is paused there");
-  await eventually.equal(() => shown(other), "zookeeper");
+  await eventually.equal(() => shownSystem(other), "zookeeper");
   await other.done();
   await page.locator("#stage").focus();
   await page.keyboard.press("Control+z");
@@ -70,19 +69,19 @@ test("the gallery shows the scenarios of all systems, those of this one first, a
   };
   await choose(title);
   await page.waitForFunction((title) => document.title.startsWith(title), title);
-  await eventually.equal(() => shown(page), "zookeeper");
+  await eventually.equal(() => shownSystem(page), "zookeeper");
   await page.keyboard.press("g");
   await eventually.ok(async () => (await sections())[0].startsWith("ZooKeeper"));
   // A scenario of a system without a tree does not change the view of the next tree.
   await choose("Leader crash");
   await page.waitForSelector("dialog", { state: "detached" });
-  await eventually.equal(() => shown(page), "raft");
-  await page.selectOption("#system-field", "zookeeper");
+  await eventually.equal(() => shownSystem(page), "raft");
+  await chooseSystem(page, "zookeeper");
   await page.waitForSelector(".tree");
   await page.goBack();
-  await eventually.equal(() => shown(page), "raft");
+  await eventually.equal(() => shownSystem(page), "raft");
   await page.goForward();
-  await eventually.equal(() => shown(page), "zookeeper");
+  await eventually.equal(() => shownSystem(page), "zookeeper");
   await page.done();
 });
 

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { choose, chooseSystem } from "../lib/controls.mjs";
 import { passTime } from "../lib/clock.mjs";
 import { betweenFrames, jumpToPausePoint, stopped } from "../lib/playback.mjs";
 import { SCENARIOS, arrive, recorded } from "../lib/scenarios.mjs";
@@ -90,13 +91,14 @@ const focused = (page) => page.evaluate(() => document.activeElement.id);
 for (const system of pick(["raft", "zookeeper"], SYSTEMS)) {
   test(`${system}: the picture comes first on the home page and at the pause points of its first scenarios`, async () => {
     const page = await synod.openPage();
+    await page.keyboard.press("a");
     await eventually.deepEqual(() => page.locator("#system-field option").evaluateAll((all) => all.map((it) => it.value)), SYSTEMS);
-    await page.selectOption("#system-field", system);
+    await chooseSystem(page, system);
     await api(page).pause();
     await api(page).seek(400_000);
     await assertPictureFirst(page, "home");
     for (let scenario = 0; scenario < pick(1, 3); scenario += 1) {
-      await page.click("#do-gallery");
+      await page.keyboard.press("g");
       await pressAndPause(page, `.gallery-card >> nth=${scenario}`);
       const title = await page.textContent("h1");
       const count = (await api(page).state()).frame.script.filter((it) => it.scripted_stop).length;
@@ -107,7 +109,7 @@ for (const system of pick(["raft", "zookeeper"], SYSTEMS)) {
         // A violation stops the run, too.
         assert.ok(presses < count + 4, `${title} comes to its end`);
         await jumpToPausePoint(page);
-        const stage = await assertPictureFirst(page, `${title}, ${await page.textContent(".pause-number")}`);
+        const stage = await assertPictureFirst(page, `${title}, ${await page.getAttribute(".bar-progress", "aria-label")}`);
         const picture = (await page.isVisible(".pane.has-tree")) ? "tree" : "cluster";
         stages[(await page.isVisible(".shows-sequence")) ? "sequence" : picture].add(String(stage));
       }
@@ -143,7 +145,7 @@ for (const files of inGroups(pick(CROWDED, SCENARIOS), 40)) {
 
 test("Enter on Continue walks a scenario and leads to the lessons, and the focus stays on the button", async () => {
   const page = await synod.openPage();
-  await page.click("#do-gallery");
+  await page.keyboard.press("g");
   await page.locator(".gallery-card").first().press("Enter");
   await page.waitForSelector("dialog", { state: "detached" });
   await stopped(page);
@@ -214,7 +216,7 @@ test("menus, the drawer and buttons that disappear hand the focus on", async () 
   };
   await page.focus("#tools-button");
   await press("Enter", "ArrowDown", "Enter");
-  await eventually.match(() => page.textContent(".dialog-title"), /Compare/);
+  await eventually.match(() => page.textContent(".dialog-title"), /Inject a bug/);
   await press("Escape");
   await eventually.equal(() => focused(page), "tools-button");
   await press("Enter", "ArrowUp", "Escape");
@@ -245,7 +247,7 @@ test("the text of the picture follows the caption while the run plays", async ()
   await api(page).pause();
   await api(page).seek(0);
   await eventually.doesNotMatch(text, leads);
-  await page.selectOption(".footer > .speeds", { label: "1/10×" });
+  await page.selectOption(".time-row > .speeds", { label: "1/10×" });
   await api(page).play();
   await eventually.match(text, leads);
   assert.equal((await api(page).state()).playing, true);
@@ -284,7 +286,7 @@ test("narrow logs scroll to the entry that the caption names", async () => {
   await page.done();
 });
 
-test("a phone shows the picture and a one-row player without scrolling, and an action bar when a node is tapped", async () => {
+test("a phone shows the picture and its bar without scrolling, and the actions of a node that is tapped", async () => {
   const page = await open("leader-crash.toml", { size: SIZES.phone, touch: true });
   assert.equal(await page.locator(".toast").count(), 0, "a run without a note of its own has no notice");
   // At a question, its choices replace the player.
@@ -292,25 +294,23 @@ test("a phone shows the picture and a one-row player without scrolling, and an a
     await jumpToPausePoint(page);
     assert.ok(await page.evaluate(() => document.documentElement.scrollHeight <= innerHeight));
   } while (await page.isVisible(".question"));
-  assert.ok((await page.locator(".footer").boundingBox()).height < 60);
-  for (const selector of ["#do-continue", "#do-play", ".key-table"]) {
+  for (const selector of ["#do-continue", ".key-table"]) {
     const { y, height } = await page.locator(selector).boundingBox();
     assert.ok(y >= 0 && y + height <= SIZES.phone.height, selector);
   }
   assert.deepEqual((await measure(page)).cut, []);
   const picture = await page.locator(".picture").boundingBox();
   await page.tap("#actor-1");
-  await page.tap("#bar-crash");
-  await eventually.equal(() => page.textContent("#bar-crash"), "Restart s2");
+  await page.tap("#verb-crash");
+  await eventually.equal(() => page.textContent("#verb-crash"), "Restart s2");
   await screenshot(page, "phone-action-bar");
   assert.equal(await page.locator(".drawer").count(), 0);
   assert.deepEqual(await page.locator(".picture").boundingBox(), picture);
-  assert.ok((await page.locator(".node-bar").boundingBox()).y >= picture.y + picture.height);
+  assert.ok((await page.locator("#selection-buttons").boundingBox()).y >= picture.y + picture.height);
   assert.deepEqual(await axe(page), []);
-  await page.tap("#bar-inspect");
+  await choose(page, "tools", "details");
   await eventually.equal(() => page.textContent(".inspect-title"), "s2");
   await page.tap("#close-details");
-  await page.tap("#bar-close");
-  await eventually.equal(() => page.locator(".drawer, .node-bar").count(), 0);
+  await eventually.equal(() => page.locator(".drawer").count(), 0);
   await page.done();
 });

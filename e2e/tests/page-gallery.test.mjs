@@ -106,7 +106,7 @@ test("the search covers every kind of result, the arrows lead through them, and 
   await page.keyboard.press("Enter");
   await eventually.equal(() => page.title(), "Leader election with ephemeral znodes · Synod");
   await stopped(page);
-  assert.match(await page.textContent(".pause-number"), /\b1\/\d+$/, "it opens on its first caption");
+  assert.match(await page.getAttribute(".bar-progress", "aria-label"), /^Stop 1 of \d+$/, "it opens on its first caption");
   await page.done();
 });
 

@@ -50,7 +50,7 @@ test("by keyboard, the crash leads to its outcome, survives a reload, and sugges
     await page.press("#home-crash", "Enter");
     const { playing, frame } = await api(page).state();
     assert.deepEqual([playing, frame.what_if.reached, frame.faults.length], [true, 1, 1]);
-    assert.equal(await page.locator(".suspended, #do-back-to-plan").count(), 0, "there is no script to speak of");
+    assert.equal(await page.locator("#do-back-to-plan").count(), 0, "there is no script to speak of");
     assert.equal(await page.evaluate(() => document.activeElement.textContent), "Skip ahead");
     await page.keyboard.press("Enter");
   });
@@ -73,7 +73,7 @@ test("a card and the first lesson take one tap, and Back returns", async () => {
     "Can you write Raft?": ".has-workbench",
     "What breaks in real life?": ".slide-title:has-text('Real outages')",
     "Start the first lesson": ".slide-title:has-text('Consensus')",
-    "Crash the leader": ".guide.what-if",
+    "Crash the leader": ".bar .bar-progress",
   };
   // The sample has one card and both buttons. `web/src/workspace/home.rs` opens the link of every card.
   for (const label of pick(["Who leads next?", "Start the first lesson", "Crash the leader"], Object.keys(destinations))) {
@@ -118,9 +118,9 @@ test("the home page stays behind the lessons and after a reload, and its cluster
   await page.done();
 });
 
-for (const [size, isSimple] of pick([["phone", true]], [["phone", true], ["desktop", false]])) {
+for (const size of pick(["phone"], ["phone", "desktop"])) {
   test(`the logo leads home, and Back returns to the slide and its fault, ${size}`, async () => {
-    const page = await synod.openPage({ hash: "deck=raft&slide=tied-vote&stop=1", size: SIZES[size], isSimple });
+    const page = await synod.openPage({ hash: "deck=raft&slide=tied-vote&stop=1", size: SIZES[size] });
     await api(page).inject("crash s2");
     const digest = await api(page).digest();
     await page.press("#go-home", "Enter");

@@ -101,7 +101,7 @@ test("the checks on a slide fail its flawed protocol, and the slide keeps an edi
 });
 
 test("the workbench opens at the lines of the slide, plays on PageDown, and leads back", async () => {
-  const page = await synod.openPage({ hash: `${SLIDE}&lecture=on`, isSimple: true, mayHaveRunCode: true });
+  const page = await synod.openPage({ hash: `${SLIDE}&lecture=on`, mayHaveRunCode: true });
   const digest = await api(page).digest();
   await showCode(page);
   const line = await page.getAttribute(".listing .is-marked", "data-line");

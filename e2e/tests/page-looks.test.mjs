@@ -31,10 +31,6 @@ async function withCrash(options) {
 }
 
 async function openMenu(page, menu) {
-  // On a phone, the actions of the selected node take the place of More.
-  if (menu === "more" && (await page.isVisible(".node-bar"))) {
-    await page.click("#bar-close");
-  }
   await page.click(`#${menu}-button`);
   await page.waitForSelector(`#${menu}:popover-open`);
 }

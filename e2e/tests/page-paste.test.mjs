@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { openTab } from "../lib/controls.mjs";
 import { handle } from "../lib/nodes.mjs";
 import { api, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
@@ -23,7 +24,7 @@ async function openConsole(file) {
   assert.deepEqual(await api(page).openPaused(file), { ok: true, error: null });
   await api(page).seek(READY_US);
   await page.click(`${handle("c1")} .body`);
-  await page.click("#do-inspect");
+  await openTab(page, "inspect");
   return page;
 }
 

@@ -83,7 +83,7 @@ test("after a click Space plays or pauses; after Tab it presses the button that 
   await page.keyboard.press("Space");
   assert.equal(await playing(), true, "after a dialog that a pointer opened");
   await api(page).pause();
-  await page.click("#do-gallery");
+  await page.keyboard.press("g");
   // The scenario would stop by itself at its first pause point.
   await betweenFrames(page, async () => {
     await page.click(".gallery-card >> nth=1");

@@ -13,7 +13,7 @@ before(async () => {
 });
 after(() => synod.stop());
 
-const open = (options) => synod.openPage({ hash: "play=raft", isSimple: true, ...options });
+const open = (options) => synod.openPage({ hash: "play=raft", ...options });
 const reads = (page, text) => page.waitForSelector(`.narration:has-text("${text}")`);
 const LOW = { width: 1366, height: 650 };
 const openGiven = async (page) => {

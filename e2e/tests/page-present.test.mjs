@@ -83,7 +83,7 @@ test("Present fills the screen, keeps it awake, and lets the arrows turn slides"
       return { release: async () => (window.locks -= 1) };
     };
   };
-  const page = await openDeck({ isSimple: true, prepare: (tab) => tab.addInitScript(countLocks) });
+  const page = await openDeck({ prepare: (tab) => tab.addInitScript(countLocks) });
   const screen = () => page.evaluate(() => [document.fullscreenElement !== null, window.locks]);
   await page.click("#do-present");
   await eventually.deepEqual(screen, [true, 0]);
@@ -120,7 +120,7 @@ test("in the lecture view a drag leaves a trail that fades, and only Shift lets 
 });
 
 test("in an old link the first arrow steps one event, and offers a choice that is remembered", async () => {
-  const page = await synod.openPage({ hash: "deck=raft&slide=introduction&stop=3", isSimple: true });
+  const page = await synod.openPage({ hash: "deck=raft&slide=introduction&stop=3" });
   const { step } = await api(page).state();
   await page.keyboard.press("ArrowRight");
   await page.getByRole("button", { name: "Stops and slides" }).click();
@@ -152,7 +152,7 @@ test("a fault from the audience is narrated up to its outcome, and compared", as
   const page = await synod.openPage({ hash: "deck=raft&slide=3&pause=9" });
   const scripted = await place(page);
   await page.keyboard.press("x");
-  await page.waitForSelector(".suspended");
+  await page.waitForSelector("#do-back-to-plan");
   const stops = [await place(page)];
   while (stops.at(-1).button === "Continue") {
     await jumpToPausePoint(page);

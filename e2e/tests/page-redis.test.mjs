@@ -93,7 +93,7 @@ test("arrow keys follow the columns, and single keys pause a node and move its c
 test("the console prints what redis-cli prints, and a bad command leaves the run as it was", async () => {
   const page = await opened("paused-holder", 200_000);
   await page.click(`${handle("c2")} .body`);
-  await page.click("#do-inspect");
+  await openTab(page, "inspect");
   const send = async (line) => {
     await page.fill(".command", line);
     await page.keyboard.press("Enter");

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { openTab } from "../lib/controls.mjs";
 import { handle, node, openScenario, shown } from "../lib/nodes.mjs";
 import { arrive } from "../lib/scenarios.mjs";
 import { SIZES, api, axe, start } from "../lib/synod.mjs";
@@ -45,7 +46,7 @@ test("the consoles register and discover an instance, and its metadata stays tex
   const send = async (name, line) => {
     await page.click(`${handle(name)} .body`);
     if (!(await page.isVisible(".command"))) {
-      await page.click("#do-inspect");
+      await openTab(page, "inspect");
     }
     await eventually.match(() => page.textContent(".client-form label"), new RegExp(name));
     await page.fill(".command", line);

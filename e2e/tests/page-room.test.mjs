@@ -77,23 +77,20 @@ test("short logs, the explanation and the diagnosis leave the cluster its room",
 
 test("a slide that starts in the middle of its scenario counts its own pause points", async () => {
   const page = await synod.openPage({ hash: "deck=zookeeper&slide=4" });
-  assert.match(await page.textContent(".pause-number"), / 0\/[1-9]$/);
+  assert.match(await page.getAttribute(".bar-progress", "aria-label"), /^Stop 0 of [1-9]$/);
   await page.done();
 });
 
-test("in a hall the choices and the premise are large, and with all controls Continue keeps its corner", async () => {
+test("in a hall the choices and the premise are large", async () => {
   const page = await synod.openPage({ hash: "deck=zookeeper&slide=election&stop=1&lecture=on", size: HALL });
   const textSize = (selector) => page.$eval(selector, (text) => parseFloat(getComputedStyle(text).fontSize) * text.currentCSSZoom);
   assert.ok(Math.min(await textSize(".choice"), await textSize(".premise")) >= HALL.height / 34);
-  const corner = await box(page, "#do-continue");
-  await page.keyboard.press("c");
-  const { x, y } = await box(page, ".footer #do-continue");
-  assert.ok(corner.x <= x && corner.y <= y);
   await page.done();
 });
 
 test("no level of the context menu scrolls or leaves the window", async () => {
   const page = await synod.openPage({ hash: "deck=pbft&slide=three-phases&pause=2", size: HALL });
+  await page.click("#do-details");
   await page.click("#show-cluster");
   await page.click("#do-present");
   await page.click("#actor-2", { button: "right" });
@@ -113,10 +110,11 @@ test("no level of the context menu scrolls or leaves the window", async () => {
   await page.done();
 });
 
-test("on a phone, a task says to tap a node, and the explanation and the views are one tap away", async () => {
-  const page = await synod.openPage({ hash: "deck=raft&slide=8&pause=1", size: SIZES.phone, touch: true });
-  assert.match(await page.innerText(".task-hint"), /^Tap a node/);
-  await page.tap("#narrow-why");
+test("on a phone, a run has the explanation and the views one tap away", async () => {
+  const page = await synod.openPage({ size: SIZES.phone, touch: true });
+  await api(page).pause();
+  await api(page).seek(1_000_000);
+  await page.tap("#do-why");
   await page.waitForSelector(".why");
   await page.tap("#show-sequence");
   await page.waitForSelector(".sequence");

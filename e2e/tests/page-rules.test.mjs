@@ -16,7 +16,7 @@ after(() => synod.stop());
 const box = (page, selector) => page.locator(selector).first().boundingBox();
 
 test("on a laptop each of Raft's rules is whole, in large type, beside the logs; the keyboard leads to an example", async () => {
-  const page = await synod.openPage({ hash: "play=raft", size: LAPTOP, isSimple: true });
+  const page = await synod.openPage({ hash: "play=raft", size: LAPTOP });
   await page.keyboard.press("Space");
   await page.keyboard.press("Shift+R");
   await page.waitForSelector(".rule-lines");
@@ -48,7 +48,7 @@ test("on a laptop each of Raft's rules is whole, in large type, beside the logs;
 });
 
 test("the cluster of the home page leads to the examples too", async () => {
-  const page = await synod.openPage({ home: true, size: LAPTOP, isSimple: true });
+  const page = await synod.openPage({ home: true, size: LAPTOP });
   await page.click('.handle[aria-label^="s2,"]');
   await page.getByRole("button", { name: "Crash s2" }).waitFor();
   await page.keyboard.press("Shift+R");
@@ -58,7 +58,7 @@ test("the cluster of the home page leads to the examples too", async () => {
 });
 
 test("on a phone the rules are below the picture", async () => {
-  const page = await synod.openPage({ hash: "scenario=first-election&rules=on", size: SIZES.phone, theme: "dark", isSimple: true });
+  const page = await synod.openPage({ hash: "scenario=first-election&rules=on", size: SIZES.phone, theme: "dark" });
   await page.waitForSelector(".rule-lines");
   const [pane, rules] = [await box(page, ".pane"), await box(page, "#rules")];
   assert.ok(pane.y + pane.height <= rules.y && rules.x + rules.width <= SIZES.phone.width, JSON.stringify({ pane, rules }));
@@ -66,7 +66,7 @@ test("on a phone the rules are below the picture", async () => {
 });
 
 test("a link to a retired slide waits for the part that has it", async () => {
-  const page = await synod.openPage({ hash: "deck=raft&slide=consistency-check", isSimple: true });
+  const page = await synod.openPage({ hash: "deck=raft&slide=consistency-check" });
   await eventually.match(() => page.textContent(".crumb-title"), /The consistency check/);
   await page.done();
 });

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { after, before, test } from "node:test";
+import { chooseSystem, openTab } from "../lib/controls.mjs";
 import { handle } from "../lib/nodes.mjs";
 import { arrive, recorded } from "../lib/scenarios.mjs";
 import { SIZES, api, axe, start, variants } from "../lib/synod.mjs";
@@ -51,10 +52,11 @@ test("scenarios and links choose the view, which changes nothing in the run", as
 test("another system and a comparison have a diagram", async () => {
   const page = await synod.openPage();
   await page.click("#show-sequence");
+  await openTab(page, "settings");
   const systems = await page.locator("#system-field option").evaluateAll((all) => all.map((it) => it.value));
   // `crates/systems/catalog/tests/conformance/diagrams.rs` checks the diagram of every system.
   for (const system of pick(["zookeeper"], systems)) {
-    await page.selectOption("#system-field", system);
+    await chooseSystem(page, system);
     await api(page).pause();
     await api(page).seek(4_000_000);
     await eventually.ok(async () => (await events(page)).some((it) => it.endsWith(": delivered.")), system);

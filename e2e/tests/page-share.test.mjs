@@ -14,7 +14,7 @@ const clipboard = (page) => page.evaluate(() => navigator.clipboard.readText());
 
 test("a slide with a fault is copied by keyboard, and opens in a fresh profile", async () => {
   const prepare = (page) => page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-  const page = await synod.openPage({ hash: STOP, isSimple: true, prepare });
+  const page = await synod.openPage({ hash: STOP, prepare });
   for (const key of ["1", "x", "l", "Enter"]) {
     await page.keyboard.press(key);
   }
@@ -23,7 +23,7 @@ test("a slide with a fault is copied by keyboard, and opens in a fresh profile",
   assert.match(link, /#deck=raft&slide=tied-vote&pause=\d&then=[\w.-]{1,80}$/);
 
   // A page that is prepared has a browser context of its own.
-  const reader = await synod.openPage({ hash: new URL(link).hash, isSimple: true, prepare });
+  const reader = await synod.openPage({ hash: new URL(link).hash, prepare });
   await eventually.equal(() => api(reader).digest(), await api(page).digest());
   assert.equal(await reader.innerText("#do-overview"), await page.innerText("#do-overview"));
   await reader.waitForSelector("#do-back-to-plan");

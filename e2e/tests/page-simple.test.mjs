@@ -1,4 +1,4 @@
-// The simple player: few controls that stay in place, in every window, and all controls one press away.
+// The player: few controls that stay in place, in every window, and Details one press away.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -16,10 +16,9 @@ before(async () => {
 });
 after(() => synod.stop());
 
-const open = (options) => synod.openPage({ ...options, isSimple: true });
+const open = (options) => synod.openPage(options);
 /** The logo is a link, but no control of the player. */
 const controls = (page) => page.locator(".page :is(button:not(.choice), select, input:not(.unseen), a:not(.skip, .mark)):visible").count();
-const isSimple = async (page) => (await page.locator(".is-simple").count()) === 1;
 
 test("a lesson opens with a picture, has no empty stop, and keeps Continue in one place among few controls", async () => {
   const page = await open({ hash: "deck=raft" });
@@ -33,7 +32,7 @@ test("a lesson opens with a picture, has no empty stop, and keeps Continue in on
     assert.deepEqual(await page.locator("#do-continue").boundingBox(), box);
     // The tabs and links of an open rule are the slide's content.
     const count = (await controls(page)) - (await page.locator(".rules :is(button, input:not(.unseen), a):visible").count());
-    assert.ok(count <= 10, `${count} controls at ${stops.at(-1)}`);
+    assert.ok(count <= 11, `${count} controls at ${stops.at(-1)}`);
   }
   assert.deepEqual(stops, ["1/4", "2/4", "3/4", "4/4", "4/4", "1/7"]);
   await page.done();
@@ -52,23 +51,42 @@ test("the first crash can be paused, ends at one lane with its reason, and offer
   await page.click("#do-why");
   // Only the outcome of one's own fault has the way to a talk.
   assert.ok(await page.isVisible("#do-add-to-deck"));
-  assert.ok((await controls(page)) - (await page.locator(".why button:visible, #do-add-to-deck").count()) <= 9);
+  assert.ok((await controls(page)) - (await page.locator(".why button:visible, #do-add-to-deck").count()) <= 11);
   assert.deepEqual(await axe(page), []);
   await page.click("#do-repair");
   assert.deepEqual((await api(page).state()).frame.faults, []);
   await page.done();
 });
 
-test("All controls is remembered, and a key that needs a hidden control reveals it only for now", async () => {
-  const page = await open({ hash: "scenario=split-vote" });
-  await page.keyboard.press("i");
-  await page.waitForSelector(".drawer");
-  await api(page).open("#scenario=duel");
-  assert.ok(await isSimple(page));
-  await page.click("#do-all-controls");
-  await page.goto(`${synod.server.url}?again#scenario=split-vote`);
-  await hasStarted(page);
-  assert.ok(!(await isSimple(page)));
+test("Details takes no control away, and stays open until it is closed", async () => {
+  for (const hash of ["play=raft", QUESTION]) {
+    const page = await open({ hash });
+    await api(page).pause();
+    const shown = () => page.locator(":is(.header, .bar, .playground-bar) [id]:is(button, a, select):visible").evaluateAll((all) => all.map((it) => it.id));
+    const before = await shown();
+    await page.click("#do-details");
+    await page.waitForSelector(".time-row #more-button");
+    const after = await shown();
+    assert.deepEqual(before.filter((id) => !after.includes(id)), [], hash);
+    assert.ok(before.length > 6);
+    await page.goto(`${synod.server.url}?again#scenario=split-vote`);
+    await hasStarted(page);
+    await page.click("#close-details");
+    assert.equal(await page.locator(".time-row").count(), 0);
+    assert.equal(await page.evaluate(() => localStorage.getItem("synod.controls")), "simple");
+    await page.done();
+  }
+});
+
+test("a lesson says which slide this is, pages by the arrows, and means the leading client by X", async () => {
+  const page = await open({ hash: QUESTION });
+  assert.match(await page.innerText(".header #do-overview"), /^4 of \d+$/);
+  assert.ok(await page.isVisible(".slider-row"));
+  await page.keyboard.press("x");
+  assert.deepEqual((await api(page).state()).frame.faults.map((fault) => fault.heal), ["restart c1"]);
+  await page.keyboard.press("j");
+  await page.keyboard.press("ArrowLeft");
+  await eventually.match(async () => (await place(page)).slide, /^3 of/);
   await page.done();
 });
 

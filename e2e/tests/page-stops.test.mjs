@@ -23,7 +23,7 @@ async function editCrash() {
   await api(page).seek(1_160_000);
   await page.click(handle("c3"));
   await page.keyboard.press("x");
-  await page.waitForSelector(".suspended");
+  await page.waitForSelector("#do-back-to-plan");
   await api(page).pause();
   await api(page).seek(3_100_000);
   await page.keyboard.press("Shift+P");

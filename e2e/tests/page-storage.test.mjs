@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { after, before, test } from "node:test";
+import { openExercises } from "../lib/controls.mjs";
 import { place } from "../lib/decks.mjs";
 import { betweenFrames } from "../lib/playback.mjs";
 import { restart } from "../lib/reuse.mjs";
@@ -104,7 +105,7 @@ test("a typed scenario stays a draft as typed, whatever is on screen", async () 
   assert.deepEqual(await draft(page), [TYPED, false], "after running it");
   await reload(page);
   assert.deepEqual(await draft(page), [TYPED, false], "after a reload");
-  await page.click("#do-gallery");
+  await page.keyboard.press("g");
   await page.click(".gallery-card:visible >> nth=0");
   await page.waitForSelector("dialog", { state: "detached" });
   assert.deepEqual(await draft(page), [TYPED, true], "after another scenario");
@@ -154,7 +155,7 @@ const REPLACEMENTS = {
   "a file": (page) => page.setInputFiles("#file-field", { name: "run.toml", mimeType: "text/plain", buffer: Buffer.from('system = "etcd"') }),
   "a deck": (page) => page.setInputFiles("#file-field", { name: "deck.toml", mimeType: "text/plain", buffer: Buffer.from('deck = 1\n[[slide]]\nscenario = "duel"') }),
   "an exercise": async (page) => {
-    await page.click("#do-exercises");
+    await openExercises(page);
     await page.click("#exercise-raft");
   },
   "a new seed": (page) => page.keyboard.press("n"),

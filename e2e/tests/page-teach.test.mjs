@@ -119,7 +119,7 @@ test("stopping at pause points can be switched on and off, and does not change t
   await eventually.equal(() => pauses(), false, "a run from a file plays on");
   await page.keyboard.press("b");
   await eventually.equal(() => pauses(), true);
-  await page.selectOption(".footer > .speeds", { label: "1×" });
+  await page.selectOption(".time-row > .speeds", { label: "1×" });
   await page.keyboard.press("Space");
   await stopped(page);
   assert.equal(await pausePoint(page), 0);
@@ -175,7 +175,7 @@ test("the dialog of bugs opens a scenario with that bug", async () => {
 });
 
 test("the example of a bug leads to the rule, and to a playground that can restore it", async () => {
-  const page = await synod.openPage({ hash: "scenario=fence-unchecked", isSimple: true });
+  const page = await synod.openPage({ hash: "scenario=fence-unchecked" });
   const mainButton = () => page.textContent("#do-continue");
   const goOnTo = async (label) => {
     for (let presses = 0; (await mainButton()) !== label; presses += 1) {

@@ -14,7 +14,7 @@ before(async () => {
 });
 after(() => synod.stop());
 
-const open = (options) => synod.openPage({ hash: "play=raft", isSimple: true, size: { width: 1366, height: 650 }, ...options });
+const open = (options) => synod.openPage({ hash: "play=raft", size: { width: 1366, height: 650 }, ...options });
 const faults = async (page) => (await api(page).state()).frame.faults.map((fault) => fault.text);
 const isPlaying = (page) => page.evaluate(() => window.synod.state().playing);
 const isSelected = async (page, name) => (await page.getAttribute(handle(name), "aria-pressed")) === "true";

@@ -6,7 +6,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { choose } from "../lib/controls.mjs";
+import { choose, openExercises } from "../lib/controls.mjs";
 import { place } from "../lib/decks.mjs";
 import { api, hasStarted, isReady, start } from "../lib/synod.mjs";
 import { pick } from "../lib/tier.mjs";
@@ -91,7 +91,7 @@ test("the suspended run, drafts and preferences that 6c36164c stored open whole"
   const page = await openReleased({ ...run, hash: "" });
   assert.equal(await api(page).digest(), run.digest);
   assert.deepEqual((await api(page).state()).frame.faults.map((fault) => fault.text), run.faults);
-  await page.waitForSelector(".suspended");
+  await page.waitForSelector("#do-back-to-plan");
   assert.equal(await page.getAttribute("html", "data-theme"), "dark");
   await page.keyboard.press("e");
   assert.equal(await page.locator("dialog").count(), 0, "single keys are off");
@@ -166,7 +166,7 @@ test("the exercise, code and progress that 6c36164c stored open whole", async ()
 
   await api(page).open("#exercise=raft/election");
   await eventually.equal(() => page.inputValue(CODE), "// My election\n");
-  await page.click("#do-exercises");
+  await openExercises(page);
   assert.match(await page.innerText("#exercise-quiz"), /passed/i);
   await page.done();
 });
@@ -203,7 +203,7 @@ test("the home page, the place in a lesson and the draft for its exercise that c
 
 test("the edited slide, its half-typed caption and the Undo that 594f76a2 stored open whole", async () => {
   const { editedSlide } = RELEASE_594F76A2;
-  const page = await openReleased(editedSlide, { isSimple: true });
+  const page = await openReleased(editedSlide);
   assert.equal(await api(page).digest(), editedSlide.digest);
   await page.waitForSelector(".edited-slide >> text=Slide 2 of your talk");
   await page.keyboard.press("Shift+P");
@@ -220,7 +220,7 @@ test("the edited slide, its half-typed caption and the Undo that 594f76a2 stored
 
 test("the talk that 594f76a2 was presenting opens at its stop", async () => {
   const { presented } = RELEASE_594F76A2;
-  const page = await openReleased({ ...presented, hash: "" }, { isSimple: true });
+  const page = await openReleased({ ...presented, hash: "" });
   assert.equal(await api(page).digest(), presented.digest);
   await page.waitForSelector(".is-lecture >> text=All is well.");
   await page.done();
@@ -229,8 +229,8 @@ test("the talk that 594f76a2 was presenting opens at its stop", async () => {
 test("a new tab gets the choice of all controls and the linked exercise that 594f76a2 stored", async () => {
   const { allControls, linkedExercise } = RELEASE_594F76A2;
   const local = { ...allControls.local, ...linkedExercise.local };
-  const page = await openReleased({ hash: "scenario=duel", local, session: {} }, { isSimple: true });
-  assert.equal(await page.locator("#app .is-simple").count(), 0);
+  const page = await openReleased({ hash: "scenario=duel", local, session: {} });
+  await page.waitForSelector(".drawer");
   await page.evaluate(() => (location.hash = "exercise=tickets/dispenser"));
   await eventually.match(() => page.innerText("#task"), /No two requests may get the same one/);
   await page.done();
@@ -240,7 +240,7 @@ const names = async (page) => (await api(page).state()).frame.scene.actors.flatM
 
 test("the playground that 4b165c9d stored opens with its names and its fault", async () => {
   const { playground } = RELEASE_4B165C9D;
-  const page = await openReleased({ ...playground, hash: "" }, { isSimple: true });
+  const page = await openReleased({ ...playground, hash: "" });
   assert.equal(await api(page).digest(), playground.digest);
   assert.deepEqual(await names(page), ["scheduler A"]);
   await page.waitForSelector(".is-playground");
@@ -249,7 +249,7 @@ test("the playground that 4b165c9d stored opens with its names and its fault", a
 
 test("the recorded slide, its half-typed question and the table that 4b165c9d stored open whole", async () => {
   const { editedSlide } = RELEASE_4B165C9D;
-  const page = await openReleased(editedSlide, { isSimple: true });
+  const page = await openReleased(editedSlide);
   assert.equal(await api(page).digest(), editedSlide.digest);
   assert.deepEqual(await names(page), ["Frankfurt", "東京"]);
   await page.keyboard.press("Shift+P");
@@ -264,7 +264,7 @@ test("the recorded slide, its half-typed question and the table that 4b165c9d st
 
 test("the talk that 4b165c9d was presenting gets its speaker window, its clock and its arrows back", async () => {
   // While the page is opening a window, it cannot answer whether it is ready.
-  const page = await loadReleased(RELEASE_4B165C9D.presented, { isSimple: true, ready: false });
+  const page = await loadReleased(RELEASE_4B165C9D.presented, { ready: false });
   const speaker = await until(() => {
     const [, popup] = page.context().pages();
     assert.ok(popup, "the speaker window opens");
@@ -281,7 +281,7 @@ test("the talk that 4b165c9d was presenting gets its speaker window, its clock a
 test("the link in an embed of 4b165c9d lets the arrows move between stops", async () => {
   const { arrows } = JSON.parse(readFileSync(new URL("../fixtures/site-4b165c9d.json", import.meta.url), "utf8"));
   const hash = /<synod-run src="[^#]*#([^"]*)"/.exec(arrows.snippet)[1].replaceAll("&amp;", "&");
-  const page = await synod.openPage({ hash, isSimple: true, mayHaveRunCode: true });
+  const page = await synod.openPage({ hash, mayHaveRunCode: true });
   assert.equal(await api(page).digest(), arrows.digest);
   await page.keyboard.press("ArrowLeft");
   await eventually.equal(() => api(page).digest(), arrows.digestAfterArrowLeft);
@@ -289,7 +289,7 @@ test("the link in an embed of 4b165c9d lets the arrows move between stops", asyn
 });
 
 test("the logs that were being typed in 7d0a0f5b are still in the dialog", async () => {
-  const page = await openReleased(RELEASE_7D0A0F5B.givenDraft, { isSimple: true });
+  const page = await openReleased(RELEASE_7D0A0F5B.givenDraft);
   await page.click("#do-given");
   assert.equal(await page.inputValue("#given-text"), "S1: 1 1 2\nS2: 1 1\nS3: 1");
   await page.done();
@@ -297,7 +297,7 @@ test("the logs that were being typed in 7d0a0f5b are still in the dialog", async
 
 test("the given logs and the hidden answer that 20e97747 stored open whole", async () => {
   const { givenLogs } = RELEASE_20E97747;
-  const page = await openReleased({ ...givenLogs, hash: "" }, { isSimple: true });
+  const page = await openReleased({ ...givenLogs, hash: "" });
   assert.equal(await api(page).digest(), givenLogs.digest);
   await page.click("#do-given");
   assert.equal(await page.inputValue("#given-text"), "s1: 1 1 2\ns2: 1\ns3: -");

@@ -25,7 +25,7 @@ async function elect(page, server, unticked) {
 }
 
 test("moves elect a leader, give the reason for a denial, and come back from their link", async () => {
-  const page = await synod.openPage({ hash: "play=raft", isSimple: true, reducedMotion: true });
+  const page = await synod.openPage({ hash: "play=raft", reducedMotion: true });
   await page.keyboard.press("y");
   await page.waitForSelector(".move-row");
   await button(page, "Start over").click();
@@ -34,7 +34,7 @@ test("moves elect a leader, give the reason for a denial, and come back from the
   await eventually.match(() => page.textContent(".refusals"), /s2 and s3 deny: they have voted for s1 in term 1/);
   assert.equal((await moves(page))[0], "s1 wins term 1, heard by s2 and s3.");
 
-  const reader = await synod.openPage({ hash: await api(page).link(true), isSimple: true });
+  const reader = await synod.openPage({ hash: await api(page).link(true) });
   assert.equal(await api(reader).digest(), await api(page).digest());
   await eventually.equal(async () => (await moves(reader)).length, 2);
   await reader.done();
@@ -49,7 +49,7 @@ test("moves elect a leader, give the reason for a denial, and come back from the
 });
 
 test("a challenge is won with its hints, recorded, and replayed with the rule", async () => {
-  const page = await synod.openPage({ hash: "deck=challenges", size: SIZES.phone, isSimple: true, reducedMotion: true });
+  const page = await synod.openPage({ hash: "deck=challenges", size: SIZES.phone, reducedMotion: true });
   await eventually.equal(() => page.textContent("#challenge-goal"), "Elect two leaders in the same term.");
   await elect(page, "s1", ["s3", "s4"]);
   for (const label of ["Hint", "Next hint", "Show a move", "Make this move"]) {

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { openExercises } from "../lib/controls.mjs";
 import { paintOnDemand } from "../lib/paint.mjs";
 import { api, axe, isReady, SIZES, start } from "../lib/synod.mjs";
 import { pick } from "../lib/tier.mjs";
@@ -56,7 +57,7 @@ async function visit(t, url) {
 /** From Exercises to a failure of the starter, its replay, a fix, passing checks, and a link in a fresh profile. */
 async function solveAndShare(t, url) {
   const page = await visit(t, url);
-  await page.click("#do-exercises");
+  await openExercises(page);
   await page.click("#exercise-raft");
   await started(page);
   const starter = await code(page);
@@ -177,7 +178,7 @@ test("a teacher's exercise waits for Run, and stays under Exercises", async () =
   await page.waitForSelector(".run-code");
   await page.reload();
   await isReady(page);
-  await page.click("#do-exercises");
+  await openExercises(page);
   await page.click("#exercise-quiz");
   assert.equal(await code(page), "// Begin\n");
   await page.done();

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { selectSystem, shownSystem } from "../lib/controls.mjs";
 import { api, axe, isReady, saveData, start } from "../lib/synod.mjs";
 import { pick } from "../lib/tier.mjs";
 import { eventually, trackDownloads } from "../lib/wait.mjs";
@@ -43,7 +44,6 @@ async function hold(page, pattern) {
 }
 
 const dialog = (page) => page.locator("dialog.download");
-const system = (page) => page.locator("#system-field");
 const file = (name) => `system = "${name}"\ntitle = "A run of ${name}"\n`;
 
 test("with Save-Data, the home page fetches only the controls, and a link also its own system", async () => {
@@ -52,7 +52,7 @@ test("with Save-Data, the home page fetches only the controls, and a link also i
   assert.deepEqual([home.parts.length, withoutControls(home)], [2, []]);
   await home.done();
   const page = await openSaving({ hash: "scenario=first-put" });
-  assert.equal(await system(page).inputValue(), "etcd");
+  assert.equal(await shownSystem(page), "etcd");
   const sharedBySystems = "part.consensus.etcd.redis.registry.tools.zookeeper";
   assert.deepEqual(withoutControls(page).sort(), [sharedBySystems, "part.etcd", "part.etcd.registry"]);
   await page.done();
@@ -87,7 +87,7 @@ test("the home page moves and pauses without any part, and its button waits for 
   await eventually.match(() => dialog(page).innerText(), /Loading the controls/);
   assert.deepEqual((await state(page)).frame.faults, []);
   page.release();
-  await page.waitForSelector(".guide.what-if");
+  await page.waitForSelector(".bar .bar-progress");
   assert.equal((await state(page)).frame.faults.length, 1);
   await page.done();
 });
@@ -99,7 +99,7 @@ test("a script and a link wait for the player of the home page, and then for the
     await page.evaluate(follow, "#scenario=first-put");
     assert.equal(await page.locator(".page.is-home").count(), 1);
     page.release();
-    await eventually.equal(() => system(page).inputValue(), "etcd");
+    await eventually.equal(() => shownSystem(page), "etcd");
     await page.done();
   }
 });
@@ -165,8 +165,8 @@ test("after the idle download, every system and the gallery work offline", async
   assert.equal(await page.locator("html").getAttribute("data-parts"), "all");
   await page.context().setOffline(true);
   for (const name of SYSTEMS) {
-    await system(page).selectOption(name);
-    await eventually.equal(() => system(page).inputValue(), name);
+    await selectSystem(page, name);
+    await eventually.equal(() => shownSystem(page), name);
     assert.equal((await api(page).step()).ok, true);
   }
   await page.keyboard.press("Escape");
@@ -192,7 +192,7 @@ test("the calls of a script wait for a part, and keep their order", async () => 
 test("a link in the address bar and the gallery wait for their parts", async () => {
   const page = await openSaving();
   await page.evaluate(() => (location.hash = "scenario=first-put"));
-  await eventually.equal(() => system(page).inputValue(), "etcd");
+  await eventually.equal(() => shownSystem(page), "etcd");
   await page.keyboard.press("g");
   await page.click(".gallery-systems >> text=Side by side");
   await page.locator(".gallery-card").first().click();
@@ -216,7 +216,7 @@ test("a dialog waits for the tools, but Share needs no download", async () => {
 
 test("a link may name a scenario of another part by its title", async () => {
   const page = await openSaving({ hash: "scenario=redlock-cannot-fence-a-paused-holder" });
-  assert.equal(await system(page).inputValue(), "redis");
+  assert.equal(await shownSystem(page), "redis");
   await page.done();
 });
 
@@ -276,15 +276,15 @@ test("a failed part keeps the run, and can be cancelled or tried again", async (
   const digest = await api(page).digest();
   assert.deepEqual(await api(page).open(file("redis")), { ok: false, error: "Redis locks did not load. Check your connection" });
 
-  await system(page).selectOption("redis");
+  await selectSystem(page, "redis");
   await eventually.match(() => dialog(page).innerText(), /Could not load Redis locks\. Check your connection/);
   assert.deepEqual(await dialog(page).getByRole("button").allInnerTexts(), ["Try again", "Cancel"]);
   assert.deepEqual(await axe(page), []);
   await page.keyboard.press("Escape");
-  await eventually.equal(() => system(page).inputValue(), "raft");
+  await eventually.equal(() => shownSystem(page), "raft");
   assert.equal(await api(page).digest(), digest);
 
-  await system(page).selectOption("redis");
+  await selectSystem(page, "redis");
   await dialog(page).getByText("Try again", { exact: true }).waitFor();
   await page.unroute(PART_FILES);
   await page.keyboard.press("Enter");
@@ -298,12 +298,12 @@ test("a second attempt shares no download with the failed one", async () => {
   let isOffline = true;
   const prepare = (page) => page.route(PART_FILES, (route) => (isOffline ? abort(route) : route.continue()));
   const page = await openSaving({ prepare });
-  await system(page).selectOption("redis");
+  await selectSystem(page, "redis");
   await dialog(page).getByText("Try again", { exact: true }).waitFor();
   isOffline = false;
   await page.keyboard.press("Enter");
   await dialog(page).waitFor({ state: "detached" });
-  assert.equal(await system(page).inputValue(), "redis");
+  assert.equal(await shownSystem(page), "redis");
   await page.abandon();
 });
 
@@ -320,10 +320,10 @@ test("after a new deployment, a reload keeps the run and opens a waiting link", 
   await api(page).pause();
   await api(page).inject("crash s1");
   const digest = await api(page).digest();
-  await reloadAfter(() => system(page).selectOption("redis"));
+  await reloadAfter(() => selectSystem(page, "redis"));
   assert.equal(await api(page).digest(), digest);
   await reloadAfter(() => page.evaluate(() => (location.hash = "scenario=first-put")));
-  assert.equal(await system(page).inputValue(), "etcd");
+  assert.equal(await shownSystem(page), "etcd");
   await page.abandon();
 });
 

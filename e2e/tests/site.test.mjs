@@ -52,7 +52,7 @@ function openHeld(options) {
     const goto = page.goto.bind(page);
     page.goto = (url) => goto(url, { waitUntil: "commit" });
   };
-  return synod.openPage({ ...options, ready: false, settles: false, isSimple: true, prepare });
+  return synod.openPage({ ...options, ready: false, settles: false, prepare });
 }
 
 /** Serves one page from another origin, with the files of reveal.js. */
@@ -252,7 +252,7 @@ test("a lesson steps through two slides and a question before the program, which
   await hasStarted(page);
   await first.waitFor({ state: "detached" });
   assert.deepEqual(await read("#app"), before);
-  const direct = await synod.openPage({ hash, isSimple: true });
+  const direct = await synod.openPage({ hash });
   const place = async (page) => [await api(page).digest(), await page.getAttribute(".bar-progress", "aria-label")];
   assert.deepEqual(await place(page), await place(direct));
   await Promise.all([page.done(), direct.done()]);
@@ -260,7 +260,7 @@ test("a lesson steps through two slides and a question before the program, which
 
 test("if the program fails to load, a lesson can be read, and says what is missing", async () => {
   const prepare = (page) => page.route(MAIN_MODULE, (route) => route.abort());
-  const page = await synod.openPage({ hash: "scenario=election", ready: false, settles: false, isSimple: true, prepare });
+  const page = await synod.openPage({ hash: "scenario=election", ready: false, settles: false, prepare });
   await eventually.match(() => page.locator(".first-frame").innerText(), /The simulator did not load.*You can read on/s);
   await page.getByRole("button", { name: "Continue" }).click();
   assert.equal(new URL(page.url()).hash, "#scenario=election&stop=2");
@@ -525,7 +525,6 @@ test("the published page reloads without a network, keeps the rest on request, a
   await article.close();
 
   server = await serve({ folder, gzipLevel: 0, port });
-  await page.click("#do-all-controls");
   await page.click("#tools-button");
   await page.click("#keep-offline");
   await page.waitForSelector("dialog.download:has-text('ready for offline use')");

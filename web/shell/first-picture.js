@@ -40,6 +40,7 @@
  * @property {number} entry
  * @property {string | null} [previous] the name of the file of the previous slide
  * @property {string | null} [next]
+ * @property {string} [number] that of a slide: `3 of 7`
  * @property {string} [playgroundLink]
  * @property {string[]} [parts] those that the program will need
  * @property {Record<string, string>} darkColours
@@ -142,10 +143,9 @@
   const isAsDrawn = (/** @type {URLSearchParams} */ parameters) => {
     const kind = KINDS.find((key) => parameters.has(key)) ?? "";
     const allowed = [kind, "arrows", ...(PLACES[kind] ?? [])];
-    // The pictures are laid out for the simple player, which a playground always is. An article has its own.
-    const hasAllControls = !isEmbedded && kind !== "play" && stored("synod.controls") === "all";
     const isPlain = location.search === "" && [...parameters.keys()].every((key) => allowed.includes(key));
-    return isPlain && !hasAllControls && window.name !== "synod-figure";
+    // An article has its own pictures.
+    return isPlain && window.name !== "synod-figure";
   };
 
   /**

@@ -181,12 +181,11 @@ class Reader {
     const moment = file.moments[step.moment];
     const picked = this.#pick?.question === step.question?.action ? this.#pick?.choice : undefined;
     const content = file.card ? cardContent(kit, file, file.card) : runContent(kit, file, step, picked);
-    const buttons = [
-      kit.link("a.button.quiet.to-playground", file.playgroundLink ?? "", "Playground"),
-      ...(this.#parameters.has("deck") ? [kit.button("do-overview", "quiet", "Slides")] : []),
-      ...headerButtons(kit),
-    ];
+    const buttons = [kit.link("a.button.quiet.to-playground", file.playgroundLink ?? "", "Playground"), ...headerButtons(kit)];
     const header = kit.header(file.title ?? "", buttons);
+    if (file.number) {
+      header.querySelector(".crumb")?.append(kit.button("do-overview", "small.slide-counter", file.number));
+    }
     if (typeof moment?.bug === "string") {
       const label = moment.bug ? [create("span.bug-label", `: ${moment.bug}`)] : [];
       header.querySelector(".crumb")?.append(create("p.bug-badge", create("b", "Injected bug"), ...label));
@@ -194,7 +193,7 @@ class Reader {
     const main = create("div.main", ...content);
     main.classList.toggle("has-listing", Boolean(moment?.code));
     const bar = this.#bar(picked);
-    const page = create("div.page.first-page.is-simple.is-lesson", ...(kit.isEmbedded ? [] : [header]), main, bar);
+    const page = create("div.page.first-page.is-player.is-lesson", ...(kit.isEmbedded ? [] : [header]), main, bar);
     page.classList.toggle("has-card", file.card !== undefined);
     // An embed leaves the focus to its host, until the reader has used it.
     const takesFocus = !kit.isEmbedded || document.hasFocus();
@@ -261,8 +260,9 @@ class Reader {
 function headerButtons({ button }) {
   return [
     button("do-lessons", "quiet.wide-only", "Lessons"),
+    button("tools-button", "quiet.has-arrow.wide-only", "Tools"),
     button("do-present", "quiet.wide-only", "Present"),
-    button("do-all-controls", "is-framed", "All controls"),
+    button("do-details", "is-framed.wide-only", "Details"),
     button("do-share", "is-framed", "Share"),
   ];
 }
@@ -386,5 +386,5 @@ function playgroundPage(kit, file, { system, tabs, about, status }) {
   const caption = create("div.caption-row", create("div.narration", create("p.small-line", about), create("p.headline", status)));
   const main = create("div.main", caption, kit.picture(file, file.moments[0]));
   const bar = create("div.playground-bar", create("div.playground-state", create("p.bar-hint", "The cluster starts in a moment.")));
-  return create("div.page.first-page.is-simple.is-playground", ...(kit.isEmbedded ? [] : [header]), main, bar);
+  return create("div.page.first-page.is-player.is-playground", ...(kit.isEmbedded ? [] : [header]), main, bar);
 }

@@ -58,7 +58,7 @@ pub(crate) use self::loading::when_ready;
 pub(crate) use self::old_storage::convert as convert_old_storage;
 use self::preferences::Preferences;
 use crate::features::deck::{notes, progress};
-use crate::features::header::SYSTEM_FIELD;
+use crate::features::drawer::SYSTEM_FIELD;
 use crate::features::home::TITLE;
 use crate::features::playground::show::Turn;
 use crate::features::questions::EarlyAnswer;
@@ -75,7 +75,7 @@ use crate::tools::presenter::Presenter;
 use crate::tools::whiteboard::Whiteboard;
 use crate::tools::workbench;
 use crate::ui::effect::{Derived, Effect, Effects, JobKind};
-use crate::ui::intent::{Intent, PageAction, WorkbenchIntent};
+use crate::ui::intent::{Intent, PageAction, ViewAction, WorkbenchIntent};
 use crate::ui::notice::Notice;
 use crate::ui::slot::Slot;
 use crate::workspace::{Launch, Workspace};
@@ -166,7 +166,7 @@ impl Component for App {
         let player = browser::player(preferences.scripted_stops());
         let mut app = Self {
             workspace: Workspace::start(
-                browser::environment(preferences.level(), preferences.arrows()),
+                browser::environment(preferences.arrows()),
                 player,
                 ctx.props(),
                 &mut fx,
@@ -186,6 +186,9 @@ impl Component for App {
         app.dialogs.sync_talk(&mut app.workspace, &mut fx);
         app.commit(fx);
         app.take_over_question();
+        if app.preferences.has_details() && app.workspace.keeps_details() {
+            ctx.link().send_message(Msg::Intent(Intent::of(ViewAction::Details)));
+        }
         if Presenter::had_speaker_window()
             && !app.workspace.is_home
             && !app.workspace.environment.is_embedded()

@@ -20,8 +20,8 @@
 //! state, a *reducer*, which asks the browser for things through [`Effects`](ui::effect::Effects)
 //! and so tests natively. [`features::questions`] is a small example.
 //!
-//! The player has two levels. The *simple player* is a caption, the picture, Back and Continue, and
-//! *all controls* adds the timeline and the tools. The *key table* is the logs, ballots or phases
+//! The *player* is a caption, the picture, and a bar with Back and Continue. *Details* adds the
+//! timeline and the drawer. The *key table* is the logs, ballots or phases
 //! beside the cluster. For a system with a tree, the *main view* is either the tree or the cluster.
 //! A *held run* makes no step, because the user has not allowed its code yet.
 //!

@@ -8,7 +8,6 @@ use catalog::job::{Job, JobProgress};
 use catalog::links::Link;
 use playback::OpensAt;
 
-use crate::features::view_state::Level;
 use crate::pane::data::Motion;
 use crate::ports::storage::Store;
 use crate::session::player::Player;
@@ -46,13 +45,12 @@ impl Store for MemoryStore {
     }
 }
 
-/// The workspace of a page that was opened with this fragment, with all controls. Its clock is frozen.
+/// The workspace of a page that was opened with this fragment. Its clock is frozen.
 pub(crate) fn workspace(fragment: &str) -> Workspace {
     let environment = Environment {
         base_url: String::new(),
         host: None,
-        preferred_level: Level::AllControls,
-        arrows: None,
+        arrows: crate::ui::intent::Arrows::Stops,
         has_site: false,
         is_narrow: || false,
         create_workbench: || Some(crate::tools::workbench::in_memory()),

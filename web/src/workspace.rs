@@ -11,13 +11,13 @@ mod bug_example;
 mod caption;
 mod code;
 pub(crate) mod consent;
+mod details;
 mod drag;
 mod edited_slide;
 mod embedding;
 mod history_entry;
 pub(crate) mod home;
 mod input;
-mod level;
 mod links;
 mod off_script;
 mod open;
@@ -56,7 +56,7 @@ use crate::features::questions::{Answers, Quiz};
 use crate::features::rules::RulesPanel;
 use crate::features::spotlight;
 use crate::features::strip::Strips;
-use crate::features::view_state::{Level, ViewState};
+use crate::features::view_state::ViewState;
 use crate::features::why::ExplanationPanel;
 use crate::pane::Pane;
 use crate::ports::address::Host;
@@ -72,10 +72,8 @@ pub(crate) struct Environment {
     pub(crate) base_url: String,
     /// What has the page in a frame, if anything.
     pub(crate) host: Option<Host>,
-    /// The level that the user has chosen for runs with stops.
-    pub(crate) preferred_level: Level,
-    /// What the user or the link has chosen for the arrow keys of the simple player.
-    pub(crate) arrows: Option<Arrows>,
+    /// What the arrow keys move between in a run with stops.
+    pub(crate) arrows: Arrows,
     /// Whether the articles and `embed.js` are beside the page.
     pub(crate) has_site: bool,
     /// Whether the page currently has the layout for phones.
@@ -165,12 +163,11 @@ impl Workspace {
         self.answers.quiz(&self.session, self.deck.as_ref())
     }
 
-    /// The title and the premise of the slide, from its first stop until the next. The simple player
-    /// skips the start, where all controls show them, and a figure has them in its article.
+    /// The title and the premise of the slide, from its first stop until the next. A figure has
+    /// them in its article.
     pub(crate) fn premise(&self) -> Option<(&str, &str)> {
         let deck = self.deck.as_ref()?;
-        let is_shown = self.view.is_simple()
-            && self.environment.host != Some(Host::Figure)
+        let is_shown = self.environment.host != Some(Host::Figure)
             && !self.is_off_script()
             && deck.moved_slider().is_none()
             && deck.is_at_first_stop(&self.session)
@@ -239,8 +236,8 @@ impl Workspace {
         if self.replaced.as_ref().is_some_and(|entry| entry.is_home) {
             self.leave_home(fx);
         }
-        if fx.take_stale(Derived::Level) {
-            self.choose_level(fx);
+        if fx.take_stale(Derived::Timeline) {
+            self.choose_timeline(fx);
         }
         // Whoever presents a run waits at its stops, unless they have turned that off.
         if self.view.is_lecture && self.session.player.pause_preference.is_none() {
@@ -281,11 +278,12 @@ impl Workspace {
             self.session.runs.iter_mut().any(|it| it.run.simulation.script().withholds_diagnosis());
         for pane in self.session.runs.iter_mut() {
             pane.refresh_table();
-            pane.diagnosis = // On the whiteboard, nothing is stalled that the next move could not change.
-                pane.run.simulation.inspector().diagnosis().filter(|_| !is_withheld && !pane.run.simulation.is_on_whiteboard());
+            // On the whiteboard, nothing is stalled that the next move could not change.
+            let is_told = !is_withheld && !pane.run.simulation.is_on_whiteboard();
+            pane.diagnosis = pane.run.simulation.inspector().diagnosis().filter(|_| is_told);
         }
         self.session.runs.active.refresh_selection();
-        if !self.view.is_simple() {
+        if self.view.is_detailed() {
             self.session.runs.active.refresh_timeline();
         }
         if let Some(details) = &details {

@@ -168,7 +168,7 @@ async function reload({ log, reload }) {
  */
 export const ACTIONS = [
   [click("left"), 36],
-  [click("left", ".workbench :is(button, summary), .tree-node, .tree-tools button, .guide button"), 10],
+  [click("left", ".workbench :is(button, summary), .tree-node, .tree-tools button, .bar button"), 10],
   [click("right", ".handle, .link-group, .stage"), 2],
   [press(PLAYBACK_KEYS), 16],
   [press(SHORTCUTS), 14],

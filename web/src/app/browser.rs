@@ -14,7 +14,6 @@ use self::scroll::ScrollSync;
 use super::{App, Msg, api, keys};
 use crate::base::Direction;
 use crate::features::drawer::PANEL_ID;
-use crate::features::view_state::Level;
 use crate::pane::data::{Motion, Size};
 use crate::pane::stage::{CUT_PREVIEW, LASSO, TRAIL};
 use crate::pane::surface::MeasuredElement;
@@ -327,14 +326,16 @@ fn download_notice(requested: Option<&str>) -> Notice {
     Notice::Text(text.into())
 }
 
-pub(super) fn environment(preferred_level: Level, chosen: Option<Arrows>) -> Environment {
-    let linked = address::has("arrows=stops").then_some(Arrows::Stops);
+pub(super) fn environment(chosen: Arrows) -> Environment {
     // On somebody's slides the arrows belong to the host, unless its snippet hands them over.
-    let arrows = if address::host() == Some(Host::Slides) { linked } else { chosen.or(linked) };
+    let arrows = match address::host() {
+        Some(Host::Slides) if address::has("arrows=stops") => Arrows::Stops,
+        Some(Host::Slides) => Arrows::Events,
+        _ => chosen,
+    };
     Environment {
         base_url: address::base(),
         host: address::host(),
-        preferred_level,
         arrows,
         has_site: shell::has_site(),
         is_narrow: media::is_narrow,

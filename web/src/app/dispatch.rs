@@ -6,10 +6,7 @@ use super::{App, controls, player_part};
 use crate::ports::document;
 use crate::tools::dialogs::Dialog;
 use crate::ui::effect::{Effect, Effects, JobKind};
-use crate::ui::intent::{
-    Action, Arrows, FaultAction, Intent, PageAction, PlaybackAction, ToolAction, ToolIntent,
-};
-use crate::ui::notice::Notice;
+use crate::ui::intent::{Action, FaultAction, Intent, PageAction, ToolAction, ToolIntent};
 
 impl App {
     pub(super) fn dispatch(&mut self, intent: Intent, fx: &mut Effects) {
@@ -45,7 +42,11 @@ impl App {
             if intent.is_selection() {
                 self.workspace.act_on_home_cluster(fx);
             }
+            let had_drawer = self.workspace.view.drawer.is_open;
             self.route(intent, fx);
+            if self.workspace.view.drawer.is_open != had_drawer && self.workspace.keeps_details() {
+                self.preferences.remember_details(self.workspace.view.drawer);
+            }
             if !keeps_home_page && !self.dialogs.open.as_ref().is_some_and(Dialog::keeps_home_page)
             {
                 self.workspace.leave_home(fx);
@@ -109,8 +110,7 @@ impl App {
             Intent::SingleKeys(single_keys) => preferences.set_single_keys(single_keys),
             Intent::Arrows(arrows) => {
                 preferences.set_arrows(arrows);
-                workspace.environment.arrows = Some(arrows);
-                self.notice.take_if(|notice| *notice == Notice::ArrowChoice);
+                workspace.environment.arrows = arrows;
             }
             Intent::Dismiss => self.notice = None,
         }
@@ -122,15 +122,6 @@ impl App {
             return fx.push(Effect::CloseDialog);
         }
         let action = self.workspace.meaning_of(action);
-        let is_arrow = matches!(
-            action,
-            Action::Playback(PlaybackAction::StepForward | PlaybackAction::StepBack)
-        );
-        if is_arrow && self.workspace.paging().offers_arrow_choice() {
-            // Without an answer the arrows stay as they are, and this visit does not ask again.
-            self.workspace.environment.arrows = Some(Arrows::Events);
-            fx.show(Notice::ArrowChoice);
-        }
         // Playback needs no controls, so that a link can be followed as soon as it is on screen.
         if let Action::Playback(action) = action {
             match player_part::entries() {

@@ -58,7 +58,7 @@ pub(super) fn rules(workspace: &Workspace, callbacks: &Callbacks) -> Html {
     html! {
         <Rules
             {content}
-            withheld={workspace.algorithm().withheld_rules()}
+            is_withheld={workspace.pane().run.simulation.script().hides_bug()}
             offers_examples={!workspace.environment.is_embedded()}
             intent={callbacks.intent.clone()}
         />

@@ -2,28 +2,20 @@
 
 use super::App;
 use super::browser::{self, FILE_FIELD};
-use crate::features::header::SYSTEM_FIELD;
-use crate::features::view_state::Level;
+use crate::features::drawer::SYSTEM_FIELD;
 use crate::ports::document;
 use crate::ui::effect::{Effect, Effects};
-use crate::ui::intent::{Arrows, Intent, PageAction};
+use crate::ui::intent::{PageAction, Tab};
 
 impl App {
     pub(super) fn perform(&mut self, action: PageAction, fx: &mut Effects) {
         let Self { workspace, presenter, preferences, browser, .. } = self;
         let session = &mut workspace.session;
         match action {
-            PageAction::AllControls => {
-                let level = workspace.environment.toggle_level(&mut workspace.view, fx);
-                // What a reader does in somebody's article says nothing about the page itself.
-                if !workspace.environment.is_embedded() {
-                    preferences.set_level(level);
-                }
-            }
             PageAction::WaitAtStops => preferences.toggle_waiting_at_stops(&mut session.player),
             PageAction::Menu => self.open_menu_at_selection(fx),
             PageAction::System => {
-                workspace.view.show_level(Level::AllControls, fx);
+                workspace.view.open_tab(Tab::Settings, fx);
                 fx.push(Effect::FocusAfterRender(SYSTEM_FIELD));
             }
             PageAction::OpenFile => document::click(FILE_FIELD),
@@ -51,8 +43,6 @@ impl App {
 
     /// Does what a speaker expects of Present, besides opening the lecture view.
     pub(super) fn begin_talk(&mut self, fx: &mut Effects) {
-        let arrows = self.preferences.arrows().unwrap_or(Arrows::Stops);
-        self.route_intent(Intent::Arrows(arrows), fx);
         self.browser.screen.fill();
         fx.push(Effect::FocusAfterRender("do-continue"));
     }

@@ -78,7 +78,7 @@ fn pane(pane: &Pane, overlay: &Html, workspace: &Workspace, callbacks: &Callback
     // While a lesson hides the tree, there is no choice.
     let main_view =
         session.runs.main_view(pane).filter(|_| render::tree::panel(&data.frame.scene).is_some());
-    let has_all_controls = !workspace.view.is_simple();
+    let is_detailed = workspace.view.is_detailed();
     let arrangement = workspace.arrangement();
     let (has_tree, is_comparison) =
         (main_view == Some(MainView::Tree), session.runs.comparison.is_some());
@@ -101,7 +101,7 @@ fn pane(pane: &Pane, overlay: &Html, workspace: &Workspace, callbacks: &Callback
                 { overlay.clone() }
             </div>
             <div class="key-table" ref={surface.table.node.clone()}>
-                if let Some(view) = main_view.filter(|_| !has_tree && has_all_controls) {
+                if let Some(view) = main_view.filter(|_| !has_tree && is_detailed) {
                     { main_view_switch(view, &intent) }
                 }
                 if !has_tree && !workspace.is_home {
@@ -112,7 +112,7 @@ fn pane(pane: &Pane, overlay: &Html, workspace: &Workspace, callbacks: &Callback
                     { reserve_grid(grid, &data.panel_frame.scene) }
                 }
             </div>
-            if has_tree && has_all_controls && arrangement != Arrangement::Sequence {
+            if has_tree && is_detailed && arrangement != Arrangement::Sequence {
                 <div class="tree-tools">
                     { candidate_buttons(pane, &intent) }
                     { main_view_switch(MainView::Tree, &intent) }

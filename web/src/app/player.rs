@@ -1,88 +1,105 @@
-//! Composes the controls around the caption and the picture, for both levels of the player.
+//! Composes the controls around the caption and the picture.
 
 use run_format::Arrangement;
 use yew::{AttrValue, Html, html};
 
 use super::{App, controls};
-use crate::features::caption::{Caption, diagnosis, why_button};
+use crate::features::caption::{Caption, diagnosis};
 use crate::features::deck::slide_counter;
+use crate::features::faults::buttons::possible_faults;
 use crate::features::faults::selection;
-use crate::features::header::{Header, SimpleHeader, bug_badge};
-use crate::features::navigation::{Bar, Guide, stop_buttons};
+use crate::features::header::{Badges, Header, Place, bug_badge};
+use crate::features::navigation::Bar;
 use crate::features::rules::banner;
-use crate::features::timeline::{Footer, Playback};
+use crate::features::timeline::{Playback, TimeRow};
 use crate::pane::diagram::view::switch;
 use crate::pane::pointer::Drag;
 use crate::pane::tree::candidate_button;
 use crate::tools::dialogs::Dialogs;
 use crate::ui::author_text::dir;
 use crate::ui::intent::{
-    DeckIntent, DialogAction, Intent, PageAction, ToolIntent, ViewAction, ViewIntent, action_info,
+    ComparisonAction, DeckIntent, DialogAction, FaultAction, Intent, PageAction, ToolIntent,
+    ViewAction, ViewIntent, action_info,
 };
 use crate::ui::widgets::{button, icon_button, on_action};
 use crate::workspace::Next;
 
 impl App {
     pub(super) fn header(&self) -> Html {
-        let (workspace, intent) = (&self.workspace, self.callbacks.intent.clone());
+        let workspace = &self.workspace;
         let (runs, pane) = (&workspace.session.runs, workspace.pane());
-        let (title, frame) = (workspace.title().to_owned(), pane.data.panel_frame.clone());
-        if workspace.view.is_simple() {
-            return html! {
-                if self.has_simple_header() {
-                    <SimpleHeader
-                        {title}
-                        slide={self.slide_number()}
-                        system={pane.run.system.name}
-                        is_playground={workspace.playground().is_some()}
-                        {frame}
-                        {intent}
-                    />
-                }
-            };
+        let place = if workspace.is_home {
+            Place::Home
+        } else if workspace.playground().is_some() {
+            Place::Playground
+        } else {
+            self.slide_number().map_or(Place::Run, Place::Slide)
+        };
+        html! {
+            if self.has_header() {
+                <Header
+                    {place}
+                    system={pane.run.system.name}
+                    title={workspace.title().to_owned()}
+                    frame={pane.data.panel_frame.clone()}
+                    badges={self.shows_details().then(|| self.badges())}
+                    is_mirrored={runs.comparison.is_some().then(|| runs.is_mirrored())}
+                    is_drawer_open={workspace.view.drawer.is_open}
+                    intent={self.callbacks.intent.clone()}
+                />
+            }
         }
-        // The settings of a slide or a scenario are its author's, and a comparison names its own.
+    }
+
+    /// The home page and a title card have no run to which Details could add.
+    fn shows_details(&self) -> bool {
+        self.workspace.view.is_detailed() && !self.workspace.is_home && !self.workspace.is_card()
+    }
+
+    fn badges(&self) -> Badges {
+        let workspace = &self.workspace;
+        let (runs, pane) = (&workspace.session.runs, workspace.pane());
+        // The settings of a slide, a scenario or a playground are its author's, and a comparison
+        // names its own.
         let has_own_settings = workspace.deck.is_none()
+            && workspace.playground().is_none()
             && runs.scenario.is_none()
             && runs.comparison.is_none()
             && pane.run.program().is_none();
         let workbench = workspace.workbench.as_ref().filter(|_| pane.run.program().is_some());
-        html! {
-            <Header
-                system={pane.run.system.name}
-                {title}
-                {frame}
-                is_judged={workbench.is_none_or(|workbench| workbench.is_judged(workspace))}
-                finding={pane.run.finding(&pane.data.frame)}
-                changed={has_own_settings.then(|| pane.run.changed_settings.clone())}
-                is_mirrored={runs.comparison.is_some().then(|| runs.is_mirrored())}
-                is_drawer_open={workspace.view.drawer.is_open}
-                {intent}
-            />
+        Badges {
+            is_judged: workbench.is_none_or(|workbench| workbench.is_judged(workspace)),
+            finding: pane.run.finding(&pane.data.frame),
+            changed: has_own_settings.then(|| pane.run.changed_settings.clone()),
         }
     }
 
-    const fn has_simple_header(&self) -> bool {
-        !self.workspace.view.is_lecture && !self.workspace.environment.is_embedded()
+    /// An embed has its host's frame, until somebody asks for more or has code to edit.
+    const fn has_header(&self) -> bool {
+        let view = &self.workspace.view;
+        view.is_detailed() || !view.is_lecture && !self.workspace.environment.is_embedded()
     }
 
     fn slide_number(&self) -> Option<AttrValue> {
         self.workspace.deck.as_ref().map(|deck| deck.counter().into())
     }
 
-    pub(super) fn bar_or_footer(&self) -> Html {
-        if self.workspace.view.is_simple() { self.bar() } else { self.footer() }
-    }
-
-    /// The bar of the simple player.
-    fn bar(&self) -> Html {
-        let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
-        if let Some(bar) = self.whiteboard_part().and_then(|part| (part.bar)(self)) {
-            return bar;
-        }
-        if workspace.playground().is_some() {
+    /// All that stands below the picture: the row for the selection, and the timeline.
+    pub(super) fn footer(&self) -> Html {
+        let own_bar = self.whiteboard_part().and_then(|part| (part.bar)(self));
+        if own_bar.is_none() && self.workspace.playground().is_some() {
             return (controls::loaded().playground_bar)(self);
         }
+        html! {
+            <>
+                { own_bar.unwrap_or_else(|| self.bar()) }
+                if self.shows_details() { { self.time_row(None, Html::default(), Html::default()) } }
+            </>
+        }
+    }
+
+    fn bar(&self) -> Html {
+        let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
         // The author, a verdict or an outcome has said why already.
         let is_told = workspace.pane().data.frame.is_told()
             || workspace.quiz().verdict().is_some()
@@ -91,6 +108,8 @@ impl App {
         let has_room = !workspace.is_card() && workspace.edited_slide.is_none();
         let stall = workspace.captions().diagnosis().filter(|_| !is_told && has_room);
         let choices = workspace.quiz().choices();
+        // The choices need the whole row.
+        let views = if choices.is_some() { Html::default() } else { self.views() };
         // The whiteboard has a row of its own for the selection.
         let choice = controls::entries()
             .filter(|_| !workspace.takes_moves())
@@ -102,8 +121,8 @@ impl App {
                 {choice}
                 diagnosis={stall.map(|text| diagnosis(&text, intent))}
                 hint={self.hint()}
-                rules_button={self.code_button()}
-                shows_rules={self.workspace.algorithm().shows_rules()}
+                {views}
+                has_timeline={self.shows_details()}
                 intent={intent.clone()}
             >
                 { self.way_to_header() }
@@ -111,9 +130,33 @@ impl App {
         }
     }
 
+    /// The buttons that choose what is on the stage. They keep their place whatever is selected.
+    fn views(&self) -> Html {
+        let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
+        let compare = ComparisonAction::CompareWithBaseline;
+        html! {
+            <div class="bar-views">
+                if self.shows_details() && workspace.stops().frame().what_if.is_some() {
+                    <button
+                        type="button"
+                        id="do-baseline"
+                        class="button wide-only"
+                        aria-pressed={workspace.session.runs.changed_run().is_some().to_string()}
+                        title={action_info(compare).title()}
+                        onclick={on_action(compare, intent)}
+                    >
+                        { "Compare" }
+                    </button>
+                }
+                { self.code_button() }
+                if self.shows_details() { { switch(workspace.arrangement(), intent) } }
+            </div>
+        }
+    }
+
     /// What stands for the header in a bar. A low window has that below the screen.
     pub(super) fn way_to_header(&self) -> Html {
-        if !self.has_simple_header() {
+        if !self.has_header() {
             return self.in_place_of_header();
         }
         let onclick = self.callbacks.intent.reform(|_| Intent::View(ViewIntent::FocusHeader));
@@ -177,11 +220,12 @@ impl App {
 
     /// What the bar has at a stop that asks for nothing.
     fn hint(&self) -> Html {
-        let workspace = &self.workspace;
+        let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
+        let data = &workspace.pane().data;
         let talk = workspace.deck.as_ref().filter(|deck| !deck.is_built_in());
         let is_end = talk.is_some() && workspace.paging().next() == Next::End;
         if is_end && !workspace.environment.is_embedded() {
-            return html! { <>{ self.code_button() }<p class="bar-hint">{ "The end" }</p></> };
+            return html! { <p class="bar-hint">{ "The end" }</p> };
         }
         if self.workspace.is_card() {
             return Html::default();
@@ -190,12 +234,17 @@ impl App {
         let has_hint = !workspace.environment.has_audience(&workspace.view)
             && workspace.arrangement() != Arrangement::Sequence
             && !workspace.takes_moves();
+        // With Details, the tree has that button itself.
+        let offers_candidate =
+            !workspace.environment.has_audience(&workspace.view) && !self.shows_details();
         html! {
             <>
-                if !workspace.environment.has_audience(&workspace.view) { { self.tree_button() } }
-                { self.code_button() }
+                if offers_candidate { { self.tree_button() } }
                 if workspace.edited_slide.is_some() {
-                    { Dialogs::run_buttons(workspace, &self.callbacks.intent) }
+                    { Dialogs::run_buttons(workspace, intent) }
+                } else if self.shows_details() && !workspace.takes_moves() {
+                    { possible_faults(&data.actions, &["crash", "cut"], None, intent) }
+                    if data.panel_frame.can_undo { { button(FaultAction::Undo, "", intent) } }
                 } else if has_hint {
                     <p class="bar-hint">
                         <span class="for-mouse">
@@ -306,87 +355,38 @@ impl App {
                     {frames}
                     intent={self.callbacks.intent.clone()}
                     violation_intent={self.callbacks.of(slot)}
-                >
-                    if !workspace.view.is_simple() { { self.caption_controls() } }
-                </Caption>
+                />
                 { banner::view(workspace.algorithm().changed_lines()) }
             </>
         }
     }
 
-    /// What all controls have beside the caption. A phone also has "Why?" there.
-    fn caption_controls(&self) -> Html {
-        let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
-        // The choices of a question need the room of the button.
-        let has_room = workspace.quiz().choices().is_none();
-        html! {
-            <>
-                if has_room { { self.code_button() } }
-                <div class="caption-side">
-                    { why_button("narrow-why", "narrow-only", intent) }
-                    { switch(workspace.arrangement(), intent) }
-                    { self.guide() }
-                </div>
-            </>
-        }
-    }
-
-    pub(super) fn guide(&self) -> Html {
-        let (workspace, pane) = (&self.workspace, self.workspace.pane());
-        let runs = &workspace.session.runs;
-        let inspection = pane
-            .data
-            .inspection
-            .as_ref()
-            .filter(|_| !workspace.view.drawer.is_open && !self.workspace.is_card());
-        html! {
-            <Guide
-                navigation={workspace.paging().navigation()}
-                shows_baseline={runs.changed_run().is_some()}
-                selected={inspection.map(|inspection| AttrValue::from(inspection.title.clone()))}
-                intent={self.callbacks.intent.clone()}
-            >
-                // The footer of a phone has no room for them.
-                if (workspace.view.is_narrow)() { { self.stop_buttons() } }
-            </Guide>
-        }
-    }
-
-    fn stop_buttons(&self) -> Html {
-        stop_buttons(&self.workspace.paging().navigation(), &self.callbacks.intent)
-    }
-
-    /// The footer of all controls.
-    fn footer(&self) -> Html {
+    /// The timeline. A playground gives it its strip, and buttons for both ends.
+    pub(super) fn time_row(&self, strip: Option<Html>, before: Html, after: Html) -> Html {
         let (workspace, timeline) = (&self.workspace, &self.browser.timeline);
         let (player, data) = (&workspace.session.player, &workspace.pane().data);
         let playback = Playback {
-            playing: player.is_playing(),
+            playing: player.will_play(),
             speed: player.speed_index,
             pauses: player.waits_at_stops,
             can_return: !workspace.previous_runs.is_empty(),
         };
-        let node = workspace.pane().selected_actor().and_then(|id| data.frame.scene.actor(id));
         html! {
-            <Footer
-                node={node.filter(|_| !self.workspace.is_card()).map(|node| {
-                    AttrValue::from(node.shown_name().to_owned())
-                })}
+            <TimeRow
                 frame={data.panel_frame.clone()}
                 timeline={data.timeline.clone()}
                 stop_times_us={data.stop_times_us.clone()}
                 series={data.series.clone()}
-                actions={data.actions.clone()}
                 {playback}
-                choices={workspace.quiz().choices()}
                 horizon_us={workspace.quiz().is_asking().then_some(data.frame.position.at_us)}
-                slide={self.slide_number()}
                 width={timeline.size.0}
                 track={timeline.node.clone()}
+                {strip}
+                has_menu={workspace.view.is_detailed()}
+                {before}
+                {after}
                 intent={self.callbacks.intent.clone()}
-            >
-                if !(workspace.view.is_narrow)() { { self.stop_buttons() } }
-            </Footer>
+            />
         }
     }
 }

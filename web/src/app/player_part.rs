@@ -19,7 +19,7 @@ pub(super) struct Entries {
     pub(super) perform_playback: fn(&mut Workspace, PlaybackAction, &mut Effects),
     pub(super) prepare_print: fn(&mut App, &mut Effects),
     pub(super) caption: fn(&App) -> Html,
-    pub(super) bar_or_footer: fn(&App) -> Html,
+    pub(super) footer: fn(&App) -> Html,
 }
 
 /// `None` until the part has loaded.
@@ -34,7 +34,7 @@ pub(super) fn entries() -> Option<&'static Entries> {
                 perform_playback: Workspace::perform_playback,
                 prepare_print: App::prepare_print,
                 caption: App::caption,
-                bar_or_footer: App::bar_or_footer,
+                footer: App::footer,
             }
         }
     )

@@ -6,22 +6,15 @@ use yew::{Html, html};
 use super::App;
 use crate::features::playground::row::{Row, cluster_button, mode_switch, tally};
 use crate::features::playground::{experiment, overlay, sizes};
-use crate::features::timeline::speeds;
 use crate::pane::diagram::view::switch;
-use crate::ui::intent::{FaultAction, PlaybackAction, ToolAction};
-use crate::ui::widgets::{button, icon_button};
+use crate::ui::intent::{FaultAction, ToolAction};
+use crate::ui::widgets::button;
 
 impl App {
     pub(super) fn playground_bar(&self) -> Html {
         let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
         let Some(playground) = workspace.playground() else { return Html::default() };
-        let (pane, player, autopilot) =
-            (workspace.pane(), &workspace.session.player, &workspace.playgrounds.autopilot);
-        let (label, class) =
-            if player.will_play() { ("Pause", "primary is-playing") } else { ("Play", "primary") };
-        let step = |action, label, sign: &'static str| {
-            icon_button(action, label, "step", html! { sign }, intent)
-        };
+        let (pane, autopilot) = (workspace.pane(), &workspace.playgrounds.autopilot);
         // An audience needs the height for the cluster.
         let is_folded = workspace.view.is_lecture;
         let row = html! {
@@ -36,6 +29,8 @@ impl App {
                 intent={intent.clone()}
             />
         };
+        let end_of_timeline =
+            html! { <>if is_folded { { row.clone() } }{ self.way_to_header() }</> };
         let own_buttons = playground.buttons.iter().map(|own| cluster_button(own, pane, intent));
         html! {
             <footer class="playground-bar">
@@ -52,30 +47,16 @@ impl App {
                     } else {
                         { workspace.playgrounds.experiment(playground, pane).view(intent) }
                     }
-                    <div
-                        class="playground-actions"
-                    >
+                    <div class="playground-actions">
                         { self.playground_actions() }
                         { for own_buttons }
-                        if !pane.has_selection() { { self.rules_button() } }
                         { self.lesson_link() }
                     </div>
-                    // It comes last, so that it keeps its place whatever is selected.
+                    // They come last, so that they keep their places whatever is selected.
+                    { self.rules_button() }
                     { switch(workspace.arrangement(), intent) }
                 </div>
-                <div class="playground-time">
-                    { mode_switch(pane, intent) }
-                    { step(PlaybackAction::GoToStart, "Rewind to time zero", "«") }
-                    { step(PlaybackAction::StepBack, "Previous event", "‹") }
-                    { icon_button(
-                        PlaybackAction::PlayPause, label, class, html! { <i /> }, intent
-                    ) }
-                    { step(PlaybackAction::StepForward, "Next event", "›") }
-                    { self.strip() }
-                    { speeds(player.speed_index, intent) }
-                    if is_folded { { row.clone() } }
-                    { self.way_to_header() }
-                </div>
+                { self.time_row(Some(self.strip()), mode_switch(pane, intent), end_of_timeline) }
                 if !is_folded { { row } }
             </footer>
         }

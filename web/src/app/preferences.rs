@@ -2,7 +2,7 @@
 
 use render::svg::Theme as Colours;
 
-use crate::features::view_state::Level;
+use crate::features::view_state::DrawerState;
 use crate::ports::media::Theme;
 use crate::ports::storage::{StorageArea, Store};
 use crate::session::player::Player;
@@ -12,8 +12,7 @@ const THEME_KEY: &str = "synod.theme";
 pub(super) const WAITS_AT_STOPS_KEY: &str = "synod.stops";
 const SINGLE_KEYS_KEY: &str = "synod.keys";
 const ARROWS_KEY: &str = "synod.arrows";
-/// `web/shell/first-picture.js` reads it too.
-const CONTROLS_KEY: &str = "synod.controls";
+const DETAILS_KEY: &str = "synod.controls";
 
 /// The preferences, and the storage that keeps them.
 pub(crate) struct Preferences<S = StorageArea> {
@@ -47,23 +46,21 @@ impl<S: Store> Preferences<S> {
             .write(WAITS_AT_STOPS_KEY, if player.toggle_waiting_at_stops() { "on" } else { "off" });
     }
 
-    /// The level at which a run with stops opens.
-    pub(super) fn level(&self) -> Level {
-        match self.store.read(CONTROLS_KEY).as_deref() {
-            Some("all") => Level::AllControls,
-            _ => Level::Simple,
+    /// Whether the user has left Details open.
+    pub(super) fn has_details(&self) -> bool {
+        self.store.read(DETAILS_KEY).as_deref() == Some("all")
+    }
+
+    pub(super) fn remember_details(&self, drawer: DrawerState) {
+        self.store.write(DETAILS_KEY, if drawer.is_open { "all" } else { "simple" });
+    }
+
+    /// What the arrow keys move between.
+    pub(super) fn arrows(&self) -> Arrows {
+        match self.store.read(ARROWS_KEY).as_deref() {
+            Some("events") => Arrows::Events,
+            _ => Arrows::Stops,
         }
-    }
-
-    pub(super) fn set_level(&self, level: Level) {
-        self.store.write(CONTROLS_KEY, if level == Level::Simple { "simple" } else { "all" });
-    }
-
-    /// What the arrow keys move between, if that has been chosen.
-    pub(super) fn arrows(&self) -> Option<Arrows> {
-        self.store
-            .read(ARROWS_KEY)
-            .map(|value| if value == "stops" { Arrows::Stops } else { Arrows::Events })
     }
 
     pub(super) fn set_arrows(&self, arrows: Arrows) {

@@ -27,8 +27,8 @@ impl App {
         let has_choices = script.iter().any(|action| !action.solution.choices.is_empty());
         let class = classes!(
             "page",
-            workspace.is_home.then_some("is-home"),
-            workspace.view.is_simple().then_some("is-simple"),
+            if workspace.is_home { "is-home" } else { "is-player" },
+            workspace.view.is_detailed().then_some("is-detailed"),
             workspace.playground().map(|_| "is-playground"),
             self.whiteboard_part().map(|_| "is-whiteboard"),
             workspace.view.is_lecture.then_some("is-lecture"),
@@ -44,7 +44,7 @@ impl App {
                     { self.header() }
                     { self.notices() }
                     { self.main() }
-                    if !workspace.is_home { { (player_part::loaded().bar_or_footer)(self) } }
+                    if !workspace.is_home { { (player_part::loaded().footer)(self) } }
                     if workspace.view.shows_drawer() { { (controls::loaded().drawer)(self) } }
                     if self.dialogs.open.is_some() { { (controls::loaded().dialog)(self) } }
                     <input
@@ -55,7 +55,7 @@ impl App {
                         aria-hidden="true"
                         aria-label="Saved run"
                         multiple=true
-                        accept=".toml,.js,.cjs,.mjs,.json,.yml,.yaml,.conf,.cfg,.properties,text/plain"
+                        accept=".toml,.js,.cjs,.mjs,.json,text/plain"
                         onchange={self.browser.link.callback(|_: Event| Msg::FileChosen)}
                     />
                     <p class="unseen" role="status" aria-live="polite">
@@ -82,8 +82,7 @@ impl App {
         let is_card = workspace.deck.as_ref().and_then(OpenDeck::card).is_some();
         let workbench = workspace.workbench.as_deref();
         let deck = workspace.deck.as_ref();
-        let shows_slider =
-            deck.is_some_and(|deck| deck.shows_slider(&workspace.session, &workspace.view));
+        let shows_slider = deck.is_some_and(|deck| deck.shows_slider(&workspace.session));
         let editor = workbench.filter(|_| workspace.has_editor());
         let listing = workbench.filter(|_| workspace.algorithm().shown_code().is_some());
         let class =
@@ -94,8 +93,8 @@ impl App {
         };
         let is_playground = workspace.playground().is_some();
         // A script heals its own partitions, unless it is being written.
-        let has_own_faults = workspace.view.is_simple()
-            && (workspace.session.first_change.is_some() || workspace.edited_slide.is_some())
+        let has_own_faults = (workspace.session.first_change.is_some()
+            || workspace.edited_slide.is_some())
             && workspace.session.runs.comparison.is_none();
         let overlay = match controls::entries() {
             Some(part) if is_playground || has_own_faults => (part.stage_buttons)(self),
@@ -177,13 +176,11 @@ impl App {
     /// The title card of the current slide, if it is one.
     pub(super) fn card(&self) -> Html {
         let Some(open) = &self.workspace.deck else { return Html::default() };
-        let buttons = if self.workspace.view.is_simple() { Html::default() } else { self.guide() };
         html! {
             <card::CardView
                 deck={open.deck.clone()}
                 index={open.index}
                 has_cover={open.cover().is_some()}
-                {buttons}
                 intent={self.callbacks.intent.clone()}
             />
         }
@@ -262,6 +259,7 @@ impl App {
         html! {
             <Drawer
                 tab={view.drawer.tab}
+                system={run.system.name}
                 frame={data.panel_frame.clone()}
                 series={data.series.clone()}
                 timeline={data.timeline.clone()}

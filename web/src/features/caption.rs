@@ -8,7 +8,6 @@ mod text;
 
 use catalog::exercises::FAILED_CHECK;
 use publish::violation_heading;
-use run_format::{Action as ScriptAction, Solution};
 use scene::Scene;
 use view_model::{Frame, Narration, ViolationReport};
 use yew::{AttrValue, Callback, Html, MouseEvent, Properties, classes, function_component, html};
@@ -23,26 +22,8 @@ use crate::ui::slot::Slot;
 use crate::ui::spotlight;
 use crate::ui::widgets::{citation, on_action, seconds};
 
-/// The most characters that the row has room for in every window. No built-in caption is longer.
-const LENGTH_MAX: usize = 130;
 /// The most characters that fit the large line of a playground in its full size.
 const ONE_LINE_MAX: usize = 88;
-
-/// The most characters of an answer that the caption row has room for in every window.
-const ANSWER_LENGTH_MAX: usize = 200;
-
-/// Whether an answer of the script may not fit a caption row of the usual height.
-pub(crate) fn has_long_answer(script: &[ScriptAction]) -> bool {
-    let is_too_long = |Solution { answer, hints, .. }: &Solution| {
-        ANSWER_LENGTH_MAX < answer.chars().count() || is_long(&hints.join(" "))
-    };
-    script.iter().any(|action| is_too_long(&action.solution))
-}
-
-/// Whether a sentence may not fit a row of the usual height.
-pub(crate) fn is_long(sentence: &str) -> bool {
-    sentence.chars().nth(LENGTH_MAX).is_some()
-}
 
 #[derive(Clone, PartialEq)]
 pub(crate) enum CaptionText {
@@ -107,29 +88,6 @@ impl CaptionText {
     }
 }
 
-/// What the reader is asked to do.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Instruction {
-    ActOnNode,
-    PickChoice,
-}
-
-impl Instruction {
-    fn view(self) -> Html {
-        let text = match self {
-            Self::ActOnNode => html! {
-                <>
-                    <span class="wide-only">{ "Click" }</span>
-                    <span class="narrow-only">{ "Tap" }</span>
-                    { " a node to act on it." }
-                </>
-            },
-            Self::PickChoice => "Pick an answer below the picture.".into(),
-        };
-        html! { <p class="task-hint">{ text }</p> }
-    }
-}
-
 /// What follows the sentence.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum SecondLine {
@@ -170,31 +128,7 @@ pub(crate) struct CaptionRow {
     pub(crate) premise: Option<(String, String)>,
     /// What has become of the user's request, below a caption about something else.
     pub(crate) request: Option<String>,
-    /// Why the cluster is stalled, if it is.
-    pub(crate) diagnosis: Option<String>,
-    /// Whether to say that the script is suspended.
-    pub(crate) is_suspended: bool,
-    pub(crate) instruction: Option<Instruction>,
-    /// Whether the script has a long sentence, for which the row is higher throughout the run.
-    pub(crate) is_tall: bool,
     pub(crate) second_line: SecondLine,
-}
-
-impl CaptionRow {
-    pub(crate) const fn new(text: CaptionText, violation: Option<Violation>) -> Self {
-        Self {
-            text,
-            violation,
-            has_earlier: false,
-            premise: None,
-            request: None,
-            diagnosis: None,
-            is_suspended: false,
-            instruction: None,
-            is_tall: false,
-            second_line: SecondLine::Nothing,
-        }
-    }
 }
 
 #[derive(Properties, PartialEq)]
@@ -206,8 +140,6 @@ pub(crate) struct CaptionProps {
     pub(crate) violation_intent: Callback<Intent>,
     /// What a click on the text of a stop does, if the user can edit that.
     pub(crate) on_edit: Option<Callback<MouseEvent>>,
-    /// The controls beside it.
-    pub(crate) children: Html,
     pub(crate) intent: Callback<Intent>,
 }
 
@@ -233,7 +165,6 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
                 is_question.then_some("question"),
                 is_scripted.then_some("is-scripted"),
                 is_failed_check.then_some("is-failed-check"),
-                row.is_tall.then_some("is-tall"),
                 row.violation.is_some().then_some("has-violation"),
             )}
         >
@@ -246,16 +177,9 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
                 if let Some(text) = row.request.clone() {
                     <p class="request">{ text }</p>
                 }
-                if row.is_suspended { { suspension_badge() } }
-                if let Some(text) = &row.diagnosis {
-                    { diagnosis(text, &props.intent) }
-                } else if let Some(instruction) = row.instruction {
-                    { instruction.view() }
-                }
             </div>
             if row.has_earlier { { earlier(&props.intent) } }
             if let Some(report) = &row.violation { { violation(report, props) } }
-            { props.children.clone() }
         </div>
     }
 }
@@ -270,25 +194,13 @@ fn earlier(intent: &Callback<Intent>) -> Html {
     }
 }
 
-/// Says that the script is suspended.
-fn suspension_badge() -> Html {
-    html! {
-        <span
-            class="suspended"
-            title="The script's remaining faults and captions are left out. Its clients go on"
-        >
-            { "Off script" }
-        </span>
-    }
-}
-
 /// The button that opens the explanation.
-pub(crate) fn why_button(id: &'static str, class: &'static str, intent: &Callback<Intent>) -> Html {
+pub(crate) fn why_button(intent: &Callback<Intent>) -> Html {
     html! {
         <button
             type="button"
-            {id}
-            class={classes!("why-link", class)}
+            id="do-why"
+            class="why-link"
             title={action_info(ViewAction::Why).title()}
             onclick={on_action(ViewAction::Why, intent)}
         >
@@ -319,7 +231,7 @@ fn content(
 ) -> Html {
     match content {
         CaptionText::Event(Narration { headline: text, .. }) => {
-            headline(text, spotlight::sentence(text, scenes[0]), None)
+            headline(spotlight::sentence(text, scenes[0]), None)
         }
         CaptionText::Playground { large, small, is_unsafe } => html! {
             <>
@@ -354,7 +266,7 @@ fn content(
             </p>
         },
         CaptionText::Scripted(text, _) | CaptionText::Question(text) => {
-            headline(text, spotlight::caption(text, scenes), on_edit)
+            headline(spotlight::caption(text, scenes), on_edit)
         }
         CaptionText::SlideIntro(title, description) => html! {
             <div class="slide-intro">
@@ -417,26 +329,22 @@ fn second_line(
     };
     match second_line {
         SecondLine::Details => detail(reason, source, intent),
-        SecondLine::Why => why_button("do-why", "", intent),
+        SecondLine::Why => why_button(intent),
         SecondLine::Nothing => Html::default(),
     }
 }
 
 /// The main sentence.
-fn headline(text: &str, with_highlights: Html, on_edit: Option<Callback<MouseEvent>>) -> Html {
+fn headline(with_highlights: Html, on_edit: Option<Callback<MouseEvent>>) -> Html {
     let title = on_edit.is_some().then_some("Click to edit this text");
-    let class = classes!(
-        "headline",
-        is_long(text).then_some("is-long"),
-        on_edit.is_some().then_some("is-editable"),
-    );
+    let class = classes!("headline", on_edit.is_some().then_some("is-editable"));
     html! { <p {class} {title} onclick={on_edit}>{ with_highlights }</p> }
 }
 
 fn detail(reason: &str, source: &str, intent: &Callback<Intent>) -> Html {
     html! {
         <p class="detail" title={format!("{source} {reason}")}>
-            { why_button("do-why", "", intent) }
+            { why_button(intent) }
             if !source.is_empty() {
                 <cite class="rule" title={citation(source)}>{ source.to_owned() }</cite>
             }

@@ -237,7 +237,7 @@ impl OpenDeck {
         Self::seek(Moment::ScriptedStop(cursor.scripted_stop.max(first)), session, fx);
     }
 
-    /// Goes to a slide. The simple player begins at its first stop, where there is something to see.
+    /// Goes to a slide. It begins at its first stop, where there is something to see.
     pub(crate) fn enter(
         &mut self,
         slide: usize,
@@ -246,14 +246,14 @@ impl OpenDeck {
         fx: &mut Effects,
     ) {
         self.show(Cursor::start_of(slide), session, view, fx);
-        if self.index == slide && self.skips_start(view) {
+        if self.index == slide && self.skips_start() {
             self.seek_stop(1, session, fx);
         }
     }
 
     /// Whether the slide begins at its first stop, and not at the start before it.
-    pub(crate) fn skips_start(&self, view: &ViewState) -> bool {
-        self.first_stop == Some(1) && view.is_simple()
+    pub(crate) fn skips_start(&self) -> bool {
+        self.first_stop == Some(1)
     }
 
     /// Shows the start of the current slide with new runs, and plays to its first stop.

@@ -27,7 +27,8 @@ use self::legend::legend;
 use self::metrics::metrics;
 pub(crate) use self::script::NOW_ID;
 use self::script::script;
-use self::settings::Settings;
+pub(crate) use self::settings::SYSTEM_FIELD;
+use self::settings::{Settings, systems};
 use self::state::state;
 use crate::base::ByAddress;
 use crate::ports::document;
@@ -54,6 +55,8 @@ pub(crate) const PANEL_ID: &str = "tab-panel";
 #[derive(Properties, PartialEq)]
 pub(crate) struct DrawerProps {
     pub(crate) tab: Tab,
+    /// The name of the system.
+    pub(crate) system: &'static str,
     pub(crate) frame: ByAddress<Frame>,
     /// The metrics over time.
     pub(crate) series: ByAddress<Series>,
@@ -133,6 +136,7 @@ fn settings(drawer: &DrawerProps) -> Html {
         drawer.settings.iter().flat_map(|it| [&it.key, "=", &it.value, "\n"]).collect();
     html! {
         <div class="contents">
+            { systems(drawer.system, &drawer.intent) }
             <Settings
                 {key}
                 forms={drawer.settings.clone()}

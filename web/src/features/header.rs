@@ -1,143 +1,102 @@
-//! The header row: the title and the page's buttons, and with all controls also the system and the
-//! badges of faults and invariants.
+//! The header row: the title or the tabs of the systems, the badges, and the page's buttons.
 
 mod invariants;
 mod tools;
 
 use catalog::{LISTINGS, Listing};
 use view_model::{Frame, SettingForm};
-use yew::{AttrValue, Callback, Event, Html, Properties, function_component, html};
+use yew::{AttrValue, Callback, Html, Properties, function_component, html};
 
 use self::tools::Tools;
+use super::deck::slide_counter;
 use super::faults;
 use crate::base::ByAddress;
 use crate::pane::run::Finding;
-use crate::ports::{address, events};
+use crate::ports::address;
 use crate::ui::author_text::dir;
 use crate::ui::intent::{DialogAction, Intent, PageAction, RunIntent, ViewAction, action_info};
 use crate::ui::menu::use_menu;
 use crate::ui::widgets::{button, on_action, on_link, playground_link};
 
-/// The id of the system selector.
-pub(crate) const SYSTEM_FIELD: &str = "system-field";
-const FEWER_CONTROLS: &str = "Fewer controls";
-
 #[derive(Properties, PartialEq)]
 pub(crate) struct HeaderProps {
+    pub(crate) place: Place,
     /// The name of the system.
     pub(crate) system: &'static str,
     pub(crate) title: AttrValue,
     pub(crate) frame: ByAddress<Frame>,
-    /// Whether it shows the verdict of the invariants.
-    pub(crate) is_judged: bool,
-    pub(crate) finding: Option<Finding>,
-    /// The settings that the user or a link has changed. `None` in a built-in scenario.
-    pub(crate) changed: Option<ByAddress<Vec<SettingForm>>>,
+    /// What Details adds.
+    pub(crate) badges: Option<Badges>,
     /// In a comparison, whether faults are applied to both runs.
     pub(crate) is_mirrored: Option<bool>,
     pub(crate) is_drawer_open: bool,
     pub(crate) intent: Callback<Intent>,
 }
 
+/// What the header stands above.
+#[derive(PartialEq)]
+pub(crate) enum Place {
+    Home,
+    Playground,
+    /// A slide with its number: `3 of 7`.
+    Slide(AttrValue),
+    Run,
+}
+
+/// What the badges say besides the active faults.
+#[derive(PartialEq)]
+pub(crate) struct Badges {
+    /// Whether they give the verdict of the invariants.
+    pub(crate) is_judged: bool,
+    pub(crate) finding: Option<Finding>,
+    /// The settings that the user or a link has changed. `None` in a built-in scenario.
+    pub(crate) changed: Option<ByAddress<Vec<SettingForm>>>,
+}
+
 #[function_component]
 pub(crate) fn Header(props: &HeaderProps) -> Html {
-    let HeaderProps { system, title, frame, changed, is_mirrored, is_drawer_open, intent, .. } =
-        props;
+    let HeaderProps { place, system, title, frame, badges, intent, .. } = props;
     let (faults_menu, invariants_menu) = (use_menu(), use_menu());
-    let toggle = intent.reform(|_| Intent::of(ViewAction::Details));
+    let tools = html! { <Tools is_mirrored={props.is_mirrored} intent={intent.clone()} /> };
     html! {
         <header class="header">
             { mark(intent) }
             <div class="crumb">
-                { systems(system, intent) }
                 <h1 class="crumb-title" dir={dir(title)} title={title.clone()}>
                     { title.clone() }
                 </h1>
+                if let Place::Slide(number) = place { { slide_counter(number, intent) } }
                 { bug_badge(frame) }
-                { for changed.iter().map(|changed| settings_badge(changed, intent)) }
             </div>
-            { faults::badge::view(&faults_menu, frame, intent) }
-            if props.is_judged {
-                { invariants::badge(&invariants_menu, frame, props.finding, intent) }
+            if *place == Place::Playground { { playgrounds(system, intent) } }
+            if let Some(Badges { is_judged, finding, changed }) = badges {
+                if let Some(changed) = changed { { settings_badge(changed, intent) } }
+                { faults::badge::view(&faults_menu, frame, intent) }
+                if *is_judged { { invariants::badge(&invariants_menu, frame, *finding, intent) } }
             }
             <nav class="header-buttons" aria-label="Page">
-                { playground_button(system, intent) }
-                { button(DialogAction::Lessons, "quiet", intent) }
-                { button(DialogAction::Gallery, "quiet", intent) }
-                { button(DialogAction::Exercises, "quiet", intent) }
-                <Tools is_mirrored={*is_mirrored} intent={intent.clone()} />
-                <button
-                    type="button"
-                    id="do-details"
-                    class="button quiet wide-only"
-                    aria-expanded={is_drawer_open.to_string()}
-                    title={action_info(ViewAction::Details).title()}
-                    onclick={toggle}
-                >
-                    { action_info(ViewAction::Details).label }
-                </button>
-                <button
-                    type="button"
-                    id="do-all-controls"
-                    class="button quiet wide-only"
-                    title={action_info(PageAction::AllControls).title()}
-                    onclick={on_action(PageAction::AllControls, intent)}
-                >
-                    { FEWER_CONTROLS }
-                </button>
-                { button(PageAction::Present, "quiet wide-only", intent) }
-                { button(DialogAction::Share, "primary wide-only", intent) }
-            </nav>
-        </header>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-pub(crate) struct SimpleHeaderProps {
-    pub(crate) title: AttrValue,
-    /// In a deck, the number of the slide: `3 of 7`.
-    pub(crate) slide: Option<AttrValue>,
-    /// The name of the system.
-    pub(crate) system: &'static str,
-    pub(crate) is_playground: bool,
-    pub(crate) frame: ByAddress<Frame>,
-    pub(crate) intent: Callback<Intent>,
-}
-
-/// The header of the simple player.
-#[function_component]
-pub(crate) fn SimpleHeader(props: &SimpleHeaderProps) -> Html {
-    let SimpleHeaderProps { title, slide, system, is_playground, frame, intent } = props;
-    html! {
-        <header class="header">
-            { mark(intent) }
-            <div class="crumb">
-                <h1 class="crumb-title" dir={dir(title)} title={title.clone()}>
-                    { title.clone() }
-                </h1>
-                { bug_badge(frame) }
-            </div>
-            if *is_playground { { playgrounds(system, intent) } }
-            <nav class="header-buttons" aria-label="Page">
-                if !is_playground { { playground_button(system, intent) } }
-                if let Some(slide) = slide {
+                if *place != Place::Playground { { playground_button(system, intent) } }
+                if *place == Place::Home {
+                    { button(DialogAction::Lessons, "quiet", intent) }
+                    { button(DialogAction::Gallery, "quiet", intent) }
+                    { button(DialogAction::Exercises, "quiet", intent) }
+                    { tools }
+                } else {
+                    { button(DialogAction::Lessons, "quiet wide-only", intent) }
+                    { tools }
+                    { button(PageAction::Present, "quiet wide-only", intent) }
                     <button
                         type="button"
-                        id="do-overview"
-                        class="button quiet"
-                        title={format!(
-                            "Slide {slide}. {}",
-                            action_info(DialogAction::Overview).title(),
-                        )}
-                        onclick={on_action(DialogAction::Overview, intent)}
+                        id="do-details"
+                        class="button is-framed wide-only"
+                        aria-expanded={props.is_drawer_open.to_string()}
+                        title={action_info(ViewAction::Details).title()}
+                        onclick={on_action(ViewAction::Details, intent)}
                     >
-                        { "Slides" }
+                        { action_info(ViewAction::Details).label }
                     </button>
+                    { button(DialogAction::Share, "is-framed", intent) }
                 }
-                { button(DialogAction::Lessons, "quiet wide-only", intent) }
-                { button(PageAction::Present, "quiet wide-only", intent) }
-                { button(PageAction::AllControls, "is-framed", intent) }
-                { button(DialogAction::Share, "is-framed", intent) }
             </nav>
         </header>
     }
@@ -194,28 +153,6 @@ fn settings_badge(changed: &[SettingForm], intent: &Callback<Intent>) -> Html {
         >
             { label }
         </button>
-    }
-}
-
-fn systems(current: &str, intent: &Callback<Intent>) -> Html {
-    let onchange =
-        intent.reform(|event: Event| Intent::Run(RunIntent::System(events::input_value(&event))));
-    let option = |system: &Listing| {
-        html! {
-            <option value={system.name} selected={system.name == current}>{ system.title }</option>
-        }
-    };
-    let unlisted = Some(&catalog::user_node::LISTING).filter(|it| it.name == current);
-    html! {
-        <select
-            class="crumb-system"
-            id={SYSTEM_FIELD}
-            aria-label="System"
-            title={action_info(PageAction::System).title()}
-            {onchange}
-        >
-            { for LISTINGS.iter().chain(unlisted).map(option) }
-        </select>
     }
 }
 

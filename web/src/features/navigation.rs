@@ -1,11 +1,8 @@
 //! The way through a run: Back, Continue, and the buttons that belong to the current stop.
 //!
-//! [`Navigation`] says what they do, for both levels of the player. [`Bar`] arranges them below
-//! the picture of the simple player. All controls have [`stop_buttons`] in the same corner, and
-//! [`Guide`] beside the caption.
+//! [`Navigation`] says what they do, and [`Bar`] arranges them below the picture.
 
 mod bar;
-mod guide;
 
 use view_model::{Frame, Repair, WhatIf};
 use yew::{
@@ -13,27 +10,15 @@ use yew::{
 };
 
 pub(crate) use self::bar::Bar;
-pub(crate) use self::guide::{Guide, stop_buttons};
 use crate::base::ByAddress;
 use crate::ports::frames::now_ms;
-use crate::ui::intent::{Action, FaultIntent, Intent, RunAction, RunIntent, action_info};
+use crate::ui::intent::{Action, Intent, RunAction, RunIntent, action_info};
 use crate::ui::widgets::{forward, on_action};
-
-/// What the open run is a part of.
-#[derive(Clone, PartialEq, Eq)]
-pub(crate) enum Context {
-    /// A title card of a deck.
-    Card,
-    /// A slide, or a run with stops that its author has set.
-    Story,
-    Free,
-}
 
 /// The state that determines which buttons are shown.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Navigation {
     pub(crate) frame: ByAddress<Frame>,
-    pub(crate) context: Context,
     pub(crate) is_playing: bool,
     /// What-if mode, while its stops lead the way.
     pub(crate) what_if: Option<WhatIf>,
@@ -141,12 +126,5 @@ fn MainButton(props: &MainButtonProps) -> Html {
         >
             { *label }
         </button>
-    }
-}
-
-fn repair_button(label: String, title: String, command: String, intent: &Callback<Intent>) -> Html {
-    let onclick = intent.reform(move |_| Intent::Fault(FaultIntent::Intervene(command.clone())));
-    html! {
-        <button type="button" id="do-repair" class="button" {title} {onclick}>{ label }</button>
     }
 }

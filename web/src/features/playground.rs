@@ -1,4 +1,4 @@
-//! The playground: the simple player on a free run. This file has what goes on there by itself:
+//! The playground: the player on a free run. This file has what goes on there by itself:
 //! chaos, and a change of the membership that takes several commands.
 
 pub(crate) mod experiment;

@@ -62,21 +62,15 @@ impl Strips {
         };
         // A slide's figure has a time axis of its own, and the strip would add a second one. Only
         // the outcome of a fault is worth that.
-        let is_figure = view.is_simple()
+        let is_figure = !view.is_detailed()
             && deck.is_some()
             && view.arrangement(&session.runs.active) == Arrangement::Sequence;
         let has_outcome =
             panes.iter().any(|pane| pane.run.simulation.consequences().outcome().is_some());
         let main = source.main().filter(|_| !is_figure || has_outcome);
-        update(
-            &mut self.main,
-            if view.is_simple() {
-                let scenes = panes.iter().map(|pane| &pane.data.frame.scene);
-                source.timeline().or(main.map(|strip| strip.without_baseline().with_charts(scenes)))
-            } else {
-                main
-            },
-        );
+        let scenes = panes.iter().map(|pane| &pane.data.frame.scene);
+        let main = main.map(|strip| strip.without_baseline().with_charts(scenes));
+        update(&mut self.main, source.timeline().or(main));
         update(&mut self.all, view.shows(Tab::Metrics).then(|| source.all_lanes()));
     }
 

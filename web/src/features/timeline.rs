@@ -1,21 +1,17 @@
-//! The footer of all controls: playback buttons, the clock, the timeline, the speed and the common faults.
+//! The last row of the page: the buttons that play and step, the time axis, and the speed.
 
 mod more;
-mod node_bar;
 mod scale;
 mod track;
 
 pub(crate) use scale::Scale;
-use view_model::{Frame, MenuAction, Series, Timeline};
-use yew::{AttrValue, Callback, Event, Html, NodeRef, Properties, function_component, html};
+use view_model::{Frame, Series, Timeline};
+use yew::{Callback, Event, Html, NodeRef, Properties, function_component, html};
 
-use super::deck::slide_counter;
-use super::faults::buttons::fault_buttons;
-use super::questions::view::Choices;
 use crate::base::ByAddress;
 use crate::ports::events;
 use crate::session::player::SPEEDS;
-use crate::ui::intent::{Action, Intent, PlaybackAction, PlaybackIntent, action_info};
+use crate::ui::intent::{Intent, PlaybackAction, PlaybackIntent};
 use crate::ui::menu::use_menu;
 use crate::ui::widgets::{forward, icon_button};
 
@@ -37,86 +33,63 @@ pub(crate) struct Playback {
 }
 
 #[derive(Properties, PartialEq)]
-pub(crate) struct FooterProps {
+pub(crate) struct TimeRowProps {
     pub(crate) frame: ByAddress<Frame>,
     pub(crate) timeline: ByAddress<Timeline>,
     /// The times of the stops that the run has reached.
     pub(crate) stop_times_us: ByAddress<Vec<u64>>,
     /// The metrics over time, for their alerts.
     pub(crate) series: ByAddress<Series>,
-    /// The common faults for the selection, or for the leader.
-    pub(crate) actions: ByAddress<Vec<MenuAction>>,
-    /// The name of the selected node.
-    pub(crate) node: Option<AttrValue>,
     pub(crate) playback: Playback,
-    /// The choices of a question, which replace the timeline.
-    pub(crate) choices: Option<Choices>,
     /// At a question, the time after which the timeline shows no events.
     pub(crate) horizon_us: Option<u64>,
-    /// In a deck, the number of the slide: `3 of 7`.
-    pub(crate) slide: Option<AttrValue>,
     /// The length of the timeline, in CSS pixels.
     pub(crate) width: f64,
     /// The element around the timeline.
     pub(crate) track: NodeRef,
-    /// What stands in its corner.
-    pub(crate) children: Html,
+    /// The strip of a playground, which takes the place of the track and the clock.
+    pub(crate) strip: Option<Html>,
+    /// Whether it has the More menu.
+    pub(crate) has_menu: bool,
+    /// What stands at its start.
+    pub(crate) before: Html,
+    /// What stands at its end.
+    pub(crate) after: Html,
     pub(crate) intent: Callback<Intent>,
 }
 
 #[function_component]
-pub(crate) fn Footer(props: &FooterProps) -> Html {
+pub(crate) fn TimeRow(props: &TimeRowProps) -> Html {
     let (intent, menu) = (&props.intent, use_menu());
-    let button = |action, path| round(action, action_info(action).label, path, intent);
+    let step = |action, label, sign: &'static str| {
+        icon_button(action, label, "step", html! { sign }, intent)
+    };
+    let (label, class) =
+        if props.playback.playing { ("Pause", "primary is-playing") } else { ("Play", "primary") };
     html! {
-        <footer class="footer">
-            <div class="playing" role="group" aria-label="Playback">
-                { button(
-                    Action::Playback(PlaybackAction::StepBack),
-                    "M14.6 6.4l1.4 1.4l-4.2 4.2l4.2 4.2l-1.4 1.4l-5.6 -5.6z",
-                ) }
-                { play_button(props) }
-                { button(
-                    Action::Playback(PlaybackAction::StepForward),
-                    "M9.4 6.4l-1.4 1.4l4.2 4.2l-4.2 4.2l1.4 1.4l5.6 -5.6z",
-                ) }
-            </div>
-            if let Some(name) = &props.node { { node_bar::node_bar(name, &props.actions, intent) } }
-            if let Some(choices) = &props.choices { { choices.view(intent) } }
-            <div class="track-room" ref={props.track.clone()}>{ track::track(props) }</div>
-            <div class="clock"><span id={CLOCK_ID} /></div>
-            if let Some(slide) = &props.slide { { slide_counter(slide, intent) } }
-            { speeds(props.playback.speed, &props.intent) }
-            { fault_buttons(&props.actions, "verb", intent) }
-            { menu.view("more", "verb has-arrow", html! { "More" }, || more::more(props)) }
-            { props.children.clone() }
-        </footer>
+        <section class="time-row" aria-label="Playback">
+            { props.before.clone() }
+            { step(PlaybackAction::GoToStart, "Rewind to time zero", "«") }
+            { step(PlaybackAction::StepBack, "Previous event", "‹") }
+            { icon_button(PlaybackAction::PlayPause, label, class, html! { <i /> }, intent) }
+            { step(PlaybackAction::StepForward, "Next event", "›") }
+            if let Some(strip) = &props.strip {
+                { strip.clone() }
+            } else {
+                <div class="track-room" ref={props.track.clone()}>{ track::track(props) }</div>
+                <div class="clock"><span id={CLOCK_ID} /></div>
+            }
+            { speeds(props.playback.speed, intent) }
+            if props.has_menu {
+                { menu.view("more", "has-arrow", html! { "More" }, || more::more(props)) }
+            }
+            { props.after.clone() }
+        </section>
     }
 }
 
-fn play_button(footer: &FooterProps) -> Html {
-    let (label, path) = if footer.playback.playing {
-        ("Pause", "M8 6h3v12h-3zM13 6h3v12h-3z")
-    } else {
-        ("Play", "M9 6l9 6l-9 6z")
-    };
-    round(Action::Playback(PlaybackAction::PlayPause), label, path, &footer.intent)
-}
-
-/// A round button with an icon.
-fn round(action: Action, label: &'static str, d: &'static str, intent: &Callback<Intent>) -> Html {
-    let class =
-        if action == PlaybackAction::PlayPause.into() { "round primary play" } else { "round" };
-    let icon = html! {
-        <svg width="24" height="24" viewBox="0 0 24 24" aria-hidden="true" focusable="false">
-            <path {d} />
-        </svg>
-    };
-    icon_button(action, label, class, icon, intent)
-}
-
 /// The list of speeds, in which the one with this index is chosen.
-pub(crate) fn speeds(chosen: usize, intent: &Callback<Intent>) -> Html {
+fn speeds(chosen: usize, intent: &Callback<Intent>) -> Html {
     let onchange = forward(intent, |event: Event| {
         events::input_value(&event).parse().ok().map(PlaybackIntent::Speed).map(Intent::Playback)
     });

@@ -1,5 +1,5 @@
-//! Which parts of the page are on screen: the simple player or all controls, the lecture view, the
-//! drawer, the cluster or the sequence diagram, and the explanation.
+//! Which parts of the page are on screen: the lecture view, Details, the cluster or the sequence
+//! diagram, and the explanation.
 
 mod link;
 mod selection;
@@ -8,7 +8,6 @@ use catalog::user_node::Workload;
 use playback::Seek;
 use run_format::Arrangement;
 use sequence_diagram::Level as DiagramLevel;
-use serde::{Deserialize, Serialize};
 
 use super::drawer::tab_id;
 use super::rules::RulesPanel;
@@ -18,14 +17,6 @@ use crate::pane::run::Run;
 use crate::session::Session;
 use crate::ui::effect::{Derived, Effect, Effects};
 use crate::ui::intent::{Tab, WhyIntent};
-
-/// How much of the player is shown. An entry of the tab's history stores these names.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Level {
-    /// The caption, the picture, Back and Continue, and what the current stop asks for.
-    Simple,
-    AllControls,
-}
 
 /// The Details drawer, which is a bottom sheet on a phone.
 #[derive(Clone, Copy)]
@@ -44,9 +35,9 @@ struct Override {
 
 /// The visible parts of the page.
 pub(crate) struct ViewState {
-    /// The level outside the lecture view.
-    pub(crate) level: Level,
-    /// Whether the lecture view is on: the simple player in large type, without a header.
+    /// Whether the run has neither stops nor a playground to lead through it.
+    pub(crate) needs_timeline: bool,
+    /// Whether the lecture view is on: large type, and neither a header nor Details.
     pub(crate) is_lecture: bool,
     /// Whether a presentation remote started the lecture view. Its start button sends F5 and Escape
     /// alternately, so Escape must then not leave the lecture view.
@@ -62,7 +53,7 @@ pub(crate) struct ViewState {
 impl ViewState {
     pub(crate) fn new(is_narrow: fn() -> bool) -> Self {
         Self {
-            level: Level::AllControls,
+            needs_timeline: false,
             is_lecture: false,
             is_remote_controlled: false,
             drawer: DrawerState { is_open: false, tab: Tab::Events },
@@ -80,34 +71,25 @@ impl ViewState {
         }
     }
 
-    /// Whether the simple player is shown, as it also is in the lecture view.
-    pub(crate) const fn is_simple(&self) -> bool {
-        self.is_lecture || matches!(self.level, Level::Simple)
-    }
-
-    pub(crate) const fn set_level(&mut self, level: Level, fx: &mut Effects) {
-        self.level = level;
-        fx.invalidate(Derived::Panels);
-    }
-
-    /// Changes the level, and leaves the lecture view.
-    pub(crate) const fn show_level(&mut self, level: Level, fx: &mut Effects) {
-        self.is_lecture = false;
-        self.set_level(level, fx);
+    /// Whether the page has what Details adds besides the drawer: the timeline, the badges, and the
+    /// finer marks of the picture.
+    pub(crate) const fn is_detailed(&self) -> bool {
+        !self.is_lecture && (self.drawer.is_open || self.needs_timeline)
     }
 
     pub(crate) const fn shows_drawer(&self) -> bool {
-        self.drawer.is_open && !self.is_simple()
+        self.drawer.is_open && !self.is_lecture
     }
 
     pub(crate) fn shows(&self, tab: Tab) -> bool {
         self.shows_drawer() && self.drawer.tab == tab
     }
 
-    /// Opens the drawer on a tab, which reveals all controls.
+    /// Opens the drawer on a tab, and leaves the lecture view.
     pub(crate) fn open_tab(&mut self, tab: Tab, fx: &mut Effects) {
         self.drawer = DrawerState { is_open: true, tab };
-        self.show_level(Level::AllControls, fx);
+        self.is_lecture = false;
+        fx.invalidate(Derived::Panels);
         fx.push(Effect::ScrollDrawerToTop);
     }
 
@@ -119,6 +101,7 @@ impl ViewState {
     pub(crate) fn toggle_drawer(&mut self, fx: &mut Effects) {
         if self.shows_drawer() {
             self.drawer.is_open = false;
+            fx.invalidate(Derived::Panels);
             fx.push(Effect::BlurDrawer);
         } else {
             self.open_tab(self.drawer.tab, fx);
@@ -207,7 +190,7 @@ impl ViewState {
     }
 
     pub(crate) fn diagram_level(&self) -> DiagramLevel {
-        if self.is_simple() { DiagramLevel::Figure } else { DiagramLevel::Detailed }
+        if self.is_detailed() { DiagramLevel::Detailed } else { DiagramLevel::Figure }
     }
 
     /// Gives a playground the arrangement that it opens with.

@@ -75,9 +75,11 @@ pub(crate) struct PaneData {
     pub(crate) motion: Motion,
 }
 
-/// In a playground, the leader is whoever its timeline shows, even if that is a client.
-pub(crate) fn playground_leader(simulation: &Simulation) -> Option<Selection> {
-    simulation.playground()?;
+/// In a playground and on a tree, the leader is whoever the strip shows, even if that is a client.
+pub(crate) fn story_leader(simulation: &Simulation, scene: &Scene) -> Option<Selection> {
+    if simulation.playground().is_none() && render::tree::panel(scene).is_none() {
+        return None;
+    }
     let lanes = simulation.timeline().lanes();
     let node = lanes.main()?.intervals.last()?.value.nodes().iter().next()?;
     Some(Selection::Actor(node.0))
@@ -207,7 +209,7 @@ impl PaneData {
     ) {
         let inspection = selection.map(|selection| simulation.inspector().inspect(selection));
         self.inspection = inspection.map(ByAddress::new);
-        let target = selection.cloned().or_else(|| playground_leader(simulation));
+        let target = selection.cloned().or_else(|| story_leader(simulation, &self.frame.scene));
         self.actions = ByAddress::new(simulation.faults().actions(target.as_ref()));
         if let Some(Selection::Actor(id)) = selection {
             let mut verbs = simulation.faults().verbs(*id);

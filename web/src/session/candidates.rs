@@ -13,7 +13,7 @@ impl Session {
     pub(crate) fn add_candidate(&mut self, fx: &mut Effects) {
         if has_recorded_stops(&self.runs.active.run) {
             return fx.notify(
-                "Another client would change the earlier stops of this slide. Set their number under All controls › Settings",
+                "Another client would change the earlier stops of this slide. Set their number under Details › Settings",
             );
         }
         let changes_both = self.activate_changed_run(fx) || self.runs.is_mirrored();

@@ -4,7 +4,7 @@ use catalog::without_target;
 use playback::{Refused, Simulation};
 
 use super::open_runs::OpenRuns;
-use crate::pane::data::playground_leader;
+use crate::pane::data::story_leader;
 use crate::pane::run::Run;
 
 /// A fault or command that is yet to be applied. Errors are messages for the user.
@@ -36,7 +36,8 @@ impl Intervention {
         let other = runs.other().filter(|_| runs.active.selection.is_none());
         let mirrored = other.and_then(|other| {
             let simulation = &other.run.simulation;
-            let actions = simulation.faults().actions(playground_leader(simulation).as_ref());
+            let leader = story_leader(simulation, &other.data.frame.scene);
+            let actions = simulation.faults().actions(leader.as_ref());
             actions.into_iter().find(|action| action.verb == verb).map(|action| action.command)
         });
         Ok(Self { mirrored, ..Self::what_if(&action.command) })

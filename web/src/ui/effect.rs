@@ -84,8 +84,8 @@ pub(crate) enum Derived {
     SavedRun,
     /// The reader's answers, which belong to one run.
     Answers,
-    /// The level of the player, which follows from what was opened.
-    Level,
+    /// Whether the run needs a timeline, which follows from what was opened.
+    Timeline,
 }
 
 /// Collects the output of the reducers while one message is handled.

@@ -18,8 +18,6 @@ pub(crate) enum Notice {
     AuthorNote(AttrValue),
     /// Names the runs of a link that this version replays differently.
     Diverged(AttrValue),
-    /// Asks what the arrow keys should move between.
-    ArrowChoice,
 }
 
 /// Why a link or file failed to open.
@@ -37,7 +35,7 @@ impl Notice {
 
     /// Whether a timer dismisses the notice.
     pub(crate) const fn expires(&self) -> bool {
-        matches!(self, Self::AuthorNote(_) | Self::ArrowChoice)
+        matches!(self, Self::AuthorNote(_))
     }
 
     /// The text that an open dialog repeats, because it covers the notice.
@@ -45,10 +43,7 @@ impl Notice {
         match self {
             Self::Text(text) => Some(text.clone()),
             Self::LoadFailed(error) => Some(error.cause.clone().into()),
-            Self::AuthorNote(_)
-            | Self::Diverged(_)
-            | Self::InvalidSetting(..)
-            | Self::ArrowChoice => None,
+            Self::AuthorNote(_) | Self::Diverged(_) | Self::InvalidSetting(..) => None,
         }
     }
 }

@@ -10,7 +10,6 @@ use super::{Environment, Workspace};
 use crate::features::deck::OpenDeck;
 use crate::features::questions::Quiz;
 use crate::features::rules::has_rules;
-use crate::features::rules::view::Withheld;
 use crate::features::view_state::ViewState;
 use crate::pane::Pane;
 use crate::session::Session;
@@ -74,7 +73,8 @@ impl<'a> Algorithm<'a> {
     }
 
     pub(crate) fn shows_rules(&self) -> bool {
-        self.view.rules.is_open && self.offers_rules()
+        // They would give the answer to a question away.
+        self.view.rules.is_open && self.offers_rules() && !self.quiz.is_asking()
     }
 
     /// The lines that the injected bug changes, where they stand above the picture. A lesson, a
@@ -88,17 +88,6 @@ impl<'a> Algorithm<'a> {
             pane.run.changed_lines()
         } else {
             &[]
-        }
-    }
-
-    /// Why the rules would give something away, if they would.
-    pub(crate) fn withheld_rules(&self) -> Option<Withheld> {
-        if self.quiz.is_asking() {
-            Some(Withheld::Question)
-        } else if self.pane.run.simulation.script().hides_bug() {
-            Some(Withheld::Bug)
-        } else {
-            None
         }
     }
 }

@@ -4,9 +4,7 @@ use system_api::Playground;
 use view_model::NarrationKind;
 
 use super::{Headline, Workspace};
-use crate::features::caption::{
-    CaptionRow, CaptionText, Instruction, SecondLine, Violation, has_long_answer, is_long,
-};
+use crate::features::caption::{CaptionRow, CaptionText, SecondLine, Violation};
 use crate::features::deck::OpenDeck;
 use crate::features::questions::Quiz;
 use crate::features::view_state::ViewState;
@@ -39,7 +37,6 @@ pub(crate) struct Captions<'a> {
     quiz: Quiz<'a>,
     playground: Option<&'static Playground>,
     premise: Option<(&'a str, &'a str)>,
-    is_off_script: bool,
 }
 
 impl Workspace {
@@ -52,7 +49,6 @@ impl Workspace {
             quiz: self.quiz(),
             playground: self.playground(),
             premise: self.premise(),
-            is_off_script: self.is_off_script(),
         }
     }
 
@@ -108,8 +104,34 @@ impl Captions<'_> {
                 self.session.runs.in_order().into_iter().find_map(|pane| self.violation(pane))
             }
         };
-        let row = CaptionRow::new(text, violation);
-        if self.view.is_simple() { self.simple_row(row) } else { self.detailed_row(kind, row) }
+        if let Some(playground) = self.playground {
+            let newest = self.pane.run.simulation.headlines(u64::MAX, 1).pop();
+            return CaptionRow {
+                second_line: SecondLine::Why,
+                has_earlier: newest.is_some_and(|headline| playground.ready_us <= headline.at_us)
+                    && !self.pane.run.simulation.is_on_whiteboard(),
+                premise: None,
+                request: None,
+                text,
+                violation,
+            };
+        }
+        let second_line = if self.view.is_detailed() {
+            SecondLine::Details
+        } else if self.session.player.is_playing() {
+            // A button that comes and goes with each sentence of playback could not be pressed.
+            SecondLine::Nothing
+        } else {
+            SecondLine::Why
+        };
+        CaptionRow {
+            second_line,
+            has_earlier: false,
+            premise: self.premise.map(|(title, text)| (title.to_owned(), text.to_owned())),
+            request: self.untold_request(&text),
+            text,
+            violation,
+        }
     }
 
     /// What the run and its deck have to say.
@@ -150,66 +172,13 @@ impl Captions<'_> {
             None => self.text(),
         };
         match (&text, self.pane.run.simulation.outcome()) {
-            (CaptionText::Event(event), Some(outcome))
-                if event.kind == NarrationKind::Outcome && self.view.is_simple() =>
-            {
+            (CaptionText::Event(event), Some(outcome)) if event.kind == NarrationKind::Outcome => {
                 (Kind::Outcome, CaptionText::Outcome(outcome.narration()))
             }
             (CaptionText::Event(_) | CaptionText::Pair(_), Some(_)) => (Kind::Outcome, text),
             (CaptionText::Verdict(_), _) => (Kind::Verdict, text),
             (CaptionText::Attempt(..), _) => (Kind::Attempt, text),
             _ => (Kind::Story, text),
-        }
-    }
-
-    fn simple_row(&self, row: CaptionRow) -> CaptionRow {
-        if let Some(playground) = self.playground {
-            let newest = self.pane.run.simulation.headlines(u64::MAX, 1).pop();
-            return CaptionRow {
-                second_line: SecondLine::Why,
-                has_earlier: newest.is_some_and(|headline| playground.ready_us <= headline.at_us)
-                    && !self.pane.run.simulation.is_on_whiteboard(),
-                ..row
-            };
-        }
-        // A button that comes and goes with each sentence of playback could not be pressed.
-        let is_playing = self.session.player.is_playing();
-        CaptionRow {
-            second_line: if is_playing { SecondLine::Nothing } else { SecondLine::Why },
-            premise: self.premise.map(|(title, text)| (title.to_owned(), text.to_owned())),
-            request: self.untold_request(&row.text),
-            ..row
-        }
-    }
-
-    fn detailed_row(&self, kind: Kind, row: CaptionRow) -> CaptionRow {
-        let (diagnosis, instruction) = match kind {
-            // These have a second line of their own.
-            Kind::Code | Kind::Verdict | Kind::Attempt => (None, None),
-            Kind::Outcome => (None, self.instruction()),
-            Kind::Story => (self.diagnosis(), self.instruction()),
-        };
-        let frame = &self.pane.data.frame;
-        let has_two_outcomes = kind == Kind::Outcome && matches!(row.text, CaptionText::Pair(_));
-        CaptionRow {
-            second_line: SecondLine::Details,
-            diagnosis,
-            instruction,
-            is_suspended: frame.what_if.is_some_and(|what_if| what_if.is_suspended)
-                && !frame.script.is_empty()
-                && self.is_off_script,
-            is_tall: has_two_outcomes || has_long_text(self.pane),
-            ..row
-        }
-    }
-
-    fn instruction(&self) -> Option<Instruction> {
-        if self.quiz.choices().is_some() {
-            Some(Instruction::PickChoice)
-        } else if self.session.runs.stops().open_task().is_some() {
-            Some(Instruction::ActOnNode)
-        } else {
-            None
         }
     }
 
@@ -233,7 +202,7 @@ impl Captions<'_> {
         let frame = &pane.data.frame;
         // Whoever follows a link has not heard the captions before its moment.
         let is_shared = pane.run.shared_us == Some(frame.position.at_us);
-        let report = if self.view.is_simple() && !is_shared {
+        let report = if !self.view.is_detailed() && !is_shared {
             frame.told_violation()?
         } else {
             frame.reported.as_ref()?
@@ -253,11 +222,4 @@ impl Captions<'_> {
             start_us: is_shared.then(|| self.deck.map_or(0, |deck| deck.slide().start_us)),
         })
     }
-}
-
-/// Whether a caption, a question or an answer of the script needs a taller row.
-fn has_long_text(pane: &Pane) -> bool {
-    let script = &pane.data.frame.script;
-    script.iter().any(|action| is_long(&action.caption) || is_long(&action.question))
-        || has_long_answer(&pane.run.saved.script)
 }

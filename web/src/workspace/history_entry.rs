@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 use super::Workspace;
 use super::edited_slide::TalkPart;
 use super::open::NO_STORED_DECK;
-use crate::features::view_state::Level;
 use crate::pane::run::{self, Origin, Run};
 use crate::ui::effect::{Derived, Effects};
 use crate::ui::intent::{Code, WorkbenchIntent};
@@ -28,9 +27,9 @@ pub(crate) struct HistoryEntry {
     /// Whether this is the home page, whose run is not kept.
     #[serde(default)]
     pub(crate) is_home: bool,
-    /// `None` in an entry of a release that had one level.
+    /// `None` leaves that to what is opened.
     #[serde(default)]
-    level: Option<Level>,
+    needs_timeline: Option<bool>,
     /// What it is of the user's talk, if anything.
     #[serde(default)]
     talk: Option<TalkPart>,
@@ -51,7 +50,7 @@ impl HistoryEntry {
             runs: self.runs.as_deref().map(Link::parse_file),
             is_playing: self.is_playing,
             has_invalid_code: self.has_invalid_code,
-            level: self.level,
+            needs_timeline: self.needs_timeline,
             talk: self.talk,
             experiment: self.experiment,
         }
@@ -66,7 +65,7 @@ pub(crate) struct ParsedEntry {
     runs: Option<Link>,
     is_playing: bool,
     has_invalid_code: bool,
-    level: Option<Level>,
+    needs_timeline: Option<bool>,
     talk: Option<TalkPart>,
     experiment: Option<String>,
 }
@@ -95,7 +94,7 @@ impl Workspace {
             is_playing: self.session.player.will_play(),
             has_invalid_code: self.pane().run.code_error().is_some(),
             is_home: false,
-            level: Some(self.view.level),
+            needs_timeline: Some(self.view.needs_timeline),
             talk: self.talk_part(),
             experiment: self
                 .playgrounds
@@ -105,8 +104,15 @@ impl Workspace {
     }
 
     pub(crate) fn restore(&mut self, entry: &ParsedEntry, fx: &mut Effects) {
-        let ParsedEntry { link, runs, is_playing, has_invalid_code, level, talk, experiment } =
-            entry;
+        let ParsedEntry {
+            link,
+            runs,
+            is_playing,
+            has_invalid_code,
+            needs_timeline,
+            talk,
+            experiment,
+        } = entry;
         let result = if let LinkContent::Deck(deck) = &link.content {
             self.open_linked_deck(deck, link.options, fx).and_then(|()| {
                 runs.as_ref().map_or(Ok(()), |runs| self.restore_changed_slide(runs, fx))
@@ -123,9 +129,9 @@ impl Workspace {
         if let Some(id) = experiment {
             self.playgrounds.choose_experiment(id, &mut self.session.runs.active, fx);
         }
-        if let Some(level) = level {
-            fx.take_stale(Derived::Level);
-            self.view.set_level(*level, fx);
+        if let Some(needs_timeline) = *needs_timeline {
+            fx.take_stale(Derived::Timeline);
+            self.view.needs_timeline = needs_timeline;
         }
         if *has_invalid_code {
             self.refresh_workbench();

@@ -47,7 +47,7 @@ impl Workspace {
         if self.is_home {
             self.session.runs.active.run.set_origin(Origin::Playground);
             fx.invalidate(Derived::SavedRun);
-            self.view.set_level(self.environment.preferred_level, fx);
+            self.view.needs_timeline = false;
             self.leave_home(fx);
         }
     }
@@ -70,7 +70,6 @@ mod tests {
     use view_model::Topic;
 
     use super::*;
-    use crate::features::view_state::Level;
     use crate::ports::frames::AnimationFrame;
     use crate::test_support::workspace;
     use crate::ui::intent::FaultIntent;
@@ -95,12 +94,11 @@ mod tests {
     fn crash_hits_the_leader_on_screen_and_has_one_point() {
         let mut workspace = home();
         let fx = &mut Effects::default();
-        workspace.environment.preferred_level = Level::Simple;
         let actors = &workspace.pane().data.frame.scene.actors;
         let leader = actors.iter().find(|actor| actor.role == "Leader").unwrap().name.clone();
         workspace.crash_leader(fx);
         workspace.refresh(fx);
-        assert!(!workspace.is_home && workspace.view.is_simple());
+        assert!(!workspace.is_home && !workspace.view.is_detailed());
         assert_eq!(workspace.pane().data.frame.faults[0].heal, format!("restart {leader}"));
 
         workspace.session.next_stop(fx);
@@ -117,7 +115,6 @@ mod tests {
     fn fault_in_the_home_cluster_keeps_it_running() {
         let mut workspace = home();
         let fx = &mut Effects::default();
-        workspace.environment.preferred_level = Level::Simple;
         workspace.act_on_home_cluster(fx);
         FaultIntent::Intervene("crash s5".to_owned()).apply(&mut workspace.session, fx);
         workspace.refresh(fx);

@@ -141,9 +141,7 @@ impl Workspace {
             ViewIntent::Select(selection) => view.select(selection, pane, fx),
             ViewIntent::Enter(id) => {
                 view.select(Some(Selection::Actor(id)), pane, fx);
-                if view.is_simple() {
-                    fx.push(Effect::FocusAfterRender(SELECTION_BUTTONS));
-                }
+                fx.push(Effect::FocusAfterRender(SELECTION_BUTTONS));
             }
             ViewIntent::SelectServer(index) => {
                 if let Some(id) = pane.nth_server(index) {
@@ -171,7 +169,7 @@ impl Workspace {
                 fx.invalidate(Derived::Panels);
             }
             ViewIntent::SwapDrag => self.playgrounds.drag = self.playgrounds.drag.other(),
-            ViewIntent::FocusHeader => fx.push(Effect::FocusAfterRender("do-all-controls")),
+            ViewIntent::FocusHeader => fx.push(Effect::FocusAfterRender("tools-button")),
             ViewIntent::CloseViolation => session.runs.dismiss_violations(),
         }
     }

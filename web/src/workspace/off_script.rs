@@ -84,7 +84,7 @@ impl Workspace {
     pub(super) fn restart_with_new_seed(&mut self, fx: &mut Effects) {
         self.undoably(|page| page.restart(&Restart::NextSeed, fx));
         // N is "next" in presentation programs, so a speaker may not have meant this.
-        if self.view.is_simple() {
+        if !self.view.is_detailed() {
             fx.notify("Restarted with a new seed. Ctrl+Z takes that back");
         }
     }

@@ -54,7 +54,7 @@ impl Workspace {
         self.view.rules.pinned = None;
         self.view.adapt_to(&run);
         self.session.load(run, fx);
-        fx.invalidate(Derived::Level);
+        fx.invalidate(Derived::Timeline);
     }
 
     /// Opens a variant of the active run, and keeps the comparison and the deck. Returns whether it
@@ -138,8 +138,6 @@ impl Workspace {
         if self.session.is_free() {
             let result = self.open_playground(name, fx);
             fx.report(result);
-            // The list of systems is one of all controls, which therefore stay.
-            fx.take_stale(Derived::Level);
             return;
         }
         let Some(system) = fx.report(catalog::require_system(name)) else { return };

@@ -199,7 +199,7 @@ impl Paging<'_> {
             if is_past_fault || 0 < deck.stops.number(stops.previous()) {
                 return Previous::Stop;
             }
-            if !deck.skips_start(self.view) && !deck.is_at_slide_start(self.session) {
+            if !deck.skips_start() && !deck.is_at_slide_start(self.session) {
                 return Previous::Slide(Cursor::start_of(deck.index));
             }
         }

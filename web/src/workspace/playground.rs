@@ -16,8 +16,7 @@ use crate::ui::intent::{MainView, PlaybackAction, PlaygroundIntent};
 impl Workspace {
     /// The playground, if its controls are on screen.
     pub(crate) fn playground(&self) -> Option<&'static Playground> {
-        let is_shown = self.view.is_simple() && self.session.runs.comparison.is_none();
-        self.pane().run.simulation.playground().filter(|_| is_shown)
+        self.pane().run.simulation.playground().filter(|_| self.session.runs.comparison.is_none())
     }
 
     pub(crate) fn open_playground(&mut self, name: &str, fx: &mut Effects) -> Result<(), String> {

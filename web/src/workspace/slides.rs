@@ -36,8 +36,7 @@ impl Workspace {
         fx.push(Effect::Notify(None));
         self.deck = Some(OpenDeck::new(deck, link));
         self.edited_slide = None;
-        // Where a slide begins depends on the level.
-        self.choose_level(fx);
+        self.view.needs_timeline = false;
         let Self { deck: Some(deck), session, view, .. } = self else { return };
         match cursor {
             Some(cursor) => deck.show(cursor, session, view, fx),

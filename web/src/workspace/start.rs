@@ -154,7 +154,7 @@ impl Workspace {
             previous_runs: PreviousRuns::default(),
             full_page_url: String::new(),
         };
-        fx.invalidate(Derived::Level);
+        fx.invalidate(Derived::Timeline);
         match &launch.destination {
             Some(Destination::Entry(entry)) => (openers().restore)(&mut workspace, entry, fx),
             // After an error, which is shown as a notice, the default run stays.

@@ -80,15 +80,13 @@ pub(crate) struct CardViewProps {
     pub(crate) index: usize,
     /// Whether the stage behind it has the cover of the deck.
     pub(crate) has_cover: bool,
-    /// What stands in its corner.
-    pub(crate) buttons: Html,
     pub(crate) intent: Callback<Intent>,
 }
 
 /// A card on screen.
 #[function_component]
 pub(crate) fn CardView(props: &CardViewProps) -> Html {
-    let CardViewProps { deck, index, has_cover, buttons, intent } = props;
+    let CardViewProps { deck, index, has_cover, intent } = props;
     let arranged = use_memo((deck.clone(), *index, *has_cover), |(deck, index, has_cover)| {
         arrange(deck, *index, if *has_cover { Companion::Cover } else { Companion::Nothing })
     });
@@ -98,7 +96,6 @@ pub(crate) fn CardView(props: &CardViewProps) -> Html {
     };
     html! {
         <section class={classes!("slide", layout.classes())} aria-label="Slide">
-            { buttons.clone() }
             <div class={classes!("slide-text", card.figure.map(|_| "has-figure"))} tabindex="0">
                 { title(card) }
                 if let Some(figure) = card.figure {

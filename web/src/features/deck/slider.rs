@@ -112,14 +112,8 @@ impl OpenDeck {
         Ok(())
     }
 
-    /// Whether the slider of the slide is on screen. The simple player offers it once the slide has
-    /// told its own story, and not beside the consequences of a fault.
-    pub(crate) fn shows_slider(&self, session: &Session, view: &ViewState) -> bool {
-        if self.slider.is_none() {
-            return false;
-        }
-        let is_told = self.progress(session).is_some_and(|(reached, count)| reached == count);
-        !view.is_simple()
-            || session.first_change.is_none() && (is_told || self.moved_slider().is_some())
+    /// Whether the slider of the slide is on screen. Moving it would drop the user's faults.
+    pub(crate) const fn shows_slider(&self, session: &Session) -> bool {
+        self.slider.is_some() && session.first_change.is_none()
     }
 }

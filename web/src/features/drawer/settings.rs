@@ -1,5 +1,6 @@
 //! Settings: restarts the scenario with another cluster size, timeouts, network or seed.
 
+use catalog::{LISTINGS, Listing};
 use view_model::{SettingForm, SettingKind};
 use yew::{
     AttrValue, Callback, Event, Html, InputEvent, Properties, SubmitEvent, UseStateHandle,
@@ -9,6 +10,9 @@ use yew::{
 use crate::base::ByAddress;
 use crate::ports::events;
 use crate::ui::intent::{Intent, RunIntent};
+
+/// The id of the list of systems.
+pub(crate) const SYSTEM_FIELD: &str = "system-field";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct SettingsProps {
@@ -46,6 +50,26 @@ pub(crate) fn Settings(props: &SettingsProps) -> Html {
                 </div>
             </form>
         </>
+    }
+}
+
+/// The list of systems. Choosing one opens it at once.
+pub(super) fn systems(current: &str, intent: &Callback<Intent>) -> Html {
+    let onchange =
+        intent.reform(|event: Event| Intent::Run(RunIntent::System(events::input_value(&event))));
+    let option = |system: &Listing| {
+        html! {
+            <option value={system.name} selected={system.name == current}>{ system.title }</option>
+        }
+    };
+    let unlisted = Some(&catalog::user_node::LISTING).filter(|system| system.name == current);
+    html! {
+        <div class="setting">
+            <label class="setting-label" for={SYSTEM_FIELD}>{ "System" }</label>
+            <select class="field" id={SYSTEM_FIELD} {onchange}>
+                { for LISTINGS.iter().chain(unlisted).map(option) }
+            </select>
+        </div>
     }
 }
 

@@ -14,24 +14,6 @@ const VERBS: [(&str, Action); 5] = [
     ("jump", Action::Fault(FaultAction::JumpClock)),
 ];
 
-/// The row of buttons, with ids that begin with `prefix`. For a system that reads the wall clock,
-/// the faults that break leases replace Slow.
-pub(crate) fn fault_buttons(
-    actions: &[MenuAction],
-    prefix: &str,
-    intent: &Callback<Intent>,
-) -> Html {
-    let menu_action = |verb: &str| actions.iter().find(|entry| entry.verb == verb);
-    let hidden: &[&str] =
-        if menu_action("jump").is_some() { &["slow"] } else { &["pause", "jump"] };
-    let shown = VERBS.iter().filter(|(verb, _)| !hidden.contains(verb));
-    html! {
-        <div class="verbs" role="group" aria-label="Common faults">
-            { for shown.map(|(verb, action)| button(*action, prefix, menu_action(verb), intent)) }
-        </div>
-    }
-}
-
 /// The buttons of those faults with these verbs that are possible.
 pub(crate) fn possible_faults(
     actions: &[MenuAction],
@@ -42,7 +24,7 @@ pub(crate) fn possible_faults(
     let named = VERBS.iter().filter(|(verb, _)| verbs.contains(verb));
     let possible = named.filter_map(|(verb, action)| {
         let entry = actions.iter().find(|entry| entry.verb == *verb && entry.disabled.is_none())?;
-        let button = button(*action, "verb", Some(entry), intent);
+        let button = button(*action, entry, intent);
         Some(if lit == Some(verb) {
             html! { <span class="is-lit">{ button }</span> }
         } else {
@@ -52,30 +34,17 @@ pub(crate) fn possible_faults(
     possible.collect()
 }
 
-fn button(
-    action: Action,
-    prefix: &str,
-    entry: Option<&MenuAction>,
-    intent: &Callback<Intent>,
-) -> Html {
+fn button(action: Action, entry: &MenuAction, intent: &Callback<Intent>) -> Html {
     let row = action_info(action);
-    let disabled = entry.and_then(|entry| entry.disabled.clone());
-    let active = entry.is_some_and(|entry| entry.active);
-    let label = entry.map_or(row.label, |entry| entry.label.as_str()).to_owned();
-    let help = entry.map_or("Select a node first", |entry| &entry.help);
-    let is_disabled = entry.is_none() || disabled.is_some();
-    let title = disabled.unwrap_or_else(|| format!("{help} ({})", row.keys[0].label()));
-    let onclick = intent.reform(move |_| Intent::Do(action));
     html! {
         <button
             type="button"
-            id={format!("{prefix}-{}", row.id)}
-            class={classes!("button", "verb", active.then_some("is-on"))}
-            aria-disabled={is_disabled.then_some("true")}
-            {title}
-            {onclick}
+            id={format!("verb-{}", row.id)}
+            class={classes!("button", "verb", entry.active.then_some("is-on"))}
+            title={format!("{} ({})", entry.help, row.keys[0].label())}
+            onclick={intent.reform(move |_| Intent::Do(action))}
         >
-            { label }
+            { entry.label.clone() }
         </button>
     }
 }

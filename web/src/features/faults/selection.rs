@@ -1,4 +1,4 @@
-//! The few actions that the simple player offers for whatever is selected.
+//! The few actions that the page offers for whatever is selected.
 
 use system_api::Act;
 use view_model::{Inspection, MenuAction, Selection, Verbs};

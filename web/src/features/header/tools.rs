@@ -2,36 +2,39 @@
 
 use yew::{Callback, Html, Properties, function_component, html};
 
-use super::FEWER_CONTROLS;
 use crate::ports::shell;
 use crate::ui::intent::{
-    Action, ComparisonIntent, DialogAction, Intent, PageAction, ToolAction, ViewAction,
+    Action, ComparisonIntent, DialogAction, Intent, PageAction, RunAction, ToolAction, ViewAction,
 };
-use crate::ui::menu::{checkbox_item, item, labelled_item, use_menu};
-use crate::ui::widgets::{Enabled, never_empty, playground_link};
+use crate::ui::menu::{checkbox_item, item, use_menu};
+use crate::ui::widgets::{never_empty, playground_link};
 
-/// The buttons that follow the menu in a wide header.
+/// The buttons for which a narrow header has no room.
 const OF_HEADER: [Action; 3] = [
+    Action::Dialog(DialogAction::Lessons),
     Action::View(ViewAction::Details),
     Action::Page(PageAction::Present),
-    Action::Dialog(DialogAction::Share),
 ];
 /// Each job has one entry, and none repeats a tab of Details or a button of Share.
-const GROUPS: [&[Action]; 3] = [
+const GROUPS: [&[Action]; 2] = [
     &[
-        Action::Dialog(DialogAction::Compare),
-        Action::Dialog(DialogAction::ModelCheck),
         Action::Dialog(DialogAction::Bugs),
-        Action::Tool(ToolAction::Editor),
+        Action::Dialog(DialogAction::Compare),
+        Action::Dialog(DialogAction::DeckEditor),
         Action::Page(PageAction::OpenFile),
     ],
-    &[Action::Dialog(DialogAction::DeckEditor)],
     &[
         Action::Dialog(DialogAction::Glossary),
         Action::Dialog(DialogAction::Help),
         Action::Page(PageAction::Theme),
         Action::Page(PageAction::FullScreen),
     ],
+];
+/// What a class does not need.
+const ADVANCED: [Action; 3] = [
+    Action::Dialog(DialogAction::ModelCheck),
+    Action::Run(RunAction::NewSeed),
+    Action::Tool(ToolAction::Editor),
 ];
 
 #[derive(Properties, PartialEq)]
@@ -60,15 +63,7 @@ fn body(ToolsProps { is_mirrored, intent }: &ToolsProps) -> Html {
         intent.reform(|is_mirrored| Intent::Comparison(ComparisonIntent::Mirror(is_mirrored)));
     html! {
         <>
-            <div class="menu-group of-header">
-                { labelled_item(
-                    PageAction::AllControls.into(),
-                    FEWER_CONTROLS,
-                    Enabled::Yes,
-                    intent,
-                ) }
-                { items(&OF_HEADER) }
-            </div>
+            <div class="menu-group narrow-only">{ items(&OF_HEADER) }</div>
             if let Some(is_mirrored) = is_mirrored {
                 <div class="menu-group">
                     { checkbox_item(
@@ -93,6 +88,10 @@ fn body(ToolsProps { is_mirrored, intent }: &ToolsProps) -> Html {
                     { "Keep for offline use" }
                 </button>
             }
+            <details class="menu-group">
+                <summary id="advanced" class="menu-item has-arrow">{ "Advanced" }</summary>
+                { items(&ADVANCED) }
+            </details>
         </>
     }
 }

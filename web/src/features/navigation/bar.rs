@@ -1,12 +1,12 @@
-//! The navigation of the simple player: a bar with Back at one end and Continue at the other, and
+//! A bar with Back at one end and Continue at the other, and
 //! between them what the current stop asks for.
 
 use publish::article::DOTS_MAX;
 use view_model::ActiveFault;
 use yew::{Callback, Html, Properties, classes, function_component, html};
 
-use super::{Navigation, Progress, repair_button};
-use crate::ui::intent::{Intent, PlaybackAction, ToolAction, action_info};
+use super::{Navigation, Progress};
+use crate::ui::intent::{FaultIntent, Intent, PlaybackAction, ToolAction, action_info};
 use crate::ui::widgets::{button, icon_button, on_action};
 
 /// The longest command that can be the label of a button.
@@ -21,10 +21,10 @@ pub(crate) struct BarProps {
     pub(crate) diagnosis: Option<Html>,
     /// What is offered if the stop asks for nothing.
     pub(crate) hint: Html,
-    /// The button that shows and hides the rules.
-    pub(crate) rules_button: Html,
-    /// Whether they are open. The button that closes them then stays beside other offers.
-    pub(crate) shows_rules: bool,
+    /// The buttons that choose what stands beside the picture, such as Rules.
+    pub(crate) views: Html,
+    /// Whether a timeline follows, which has a button that plays.
+    pub(crate) has_timeline: bool,
     /// What a player without a header has in its place.
     pub(crate) children: Html,
     pub(crate) intent: Callback<Intent>,
@@ -32,38 +32,29 @@ pub(crate) struct BarProps {
 
 #[function_component]
 pub(crate) fn Bar(props: &BarProps) -> Html {
-    let BarProps {
-        navigation,
-        choice,
-        diagnosis,
-        hint,
-        rules_button,
-        shows_rules,
-        children,
-        intent,
-    } = props;
+    let BarProps { navigation, choice, diagnosis, hint, views, has_timeline, children, intent } =
+        props;
     let offers = match (choice, side_buttons(navigation, intent), diagnosis) {
         // An example may end on the answer to a question, whose choices stay.
         (Some(choice), buttons, _) if navigation.ends_example() => {
             html! { <>{ choice.clone() }<div class="way-on wide-only">{ buttons }</div></> }
         }
         (Some(choice), ..) => choice.clone(),
-        (None, buttons, _) if navigation.ends_example() => {
-            html! { <>{ buttons }{ rules_button.clone() }</> }
-        }
+        (None, buttons, _) if navigation.ends_example() => buttons.unwrap_or_default(),
         (None, None, None) => hint.clone(),
-        (None, buttons, diagnosis) => html! {
-            <>{ buttons }if *shows_rules { { rules_button.clone() } }{ diagnosis.clone() }</>
-        },
+        (None, buttons, diagnosis) => html! { <>{ buttons }{ diagnosis.clone() }</> },
     };
-    let main = navigation.main;
     let (back, play) = (PlaybackAction::PreviousStop, PlaybackAction::PlayPause);
-    let can_pause = navigation.is_playing && main.is_some_and(|(action, _)| action != play.into());
-    // A run without stops is only played and paused.
-    let main = main.unwrap_or((play.into(), if navigation.is_playing { "Pause" } else { "Play" }));
+    let mut main = navigation.main;
+    let mut can_pause = false;
+    if !has_timeline {
+        can_pause = navigation.is_playing && main.is_some_and(|(action, _)| action != play.into());
+        // A run without stops is only played and paused.
+        main.get_or_insert((play.into(), if navigation.is_playing { "Pause" } else { "Play" }));
+    }
     html! {
         <footer class={classes!("bar", choice.is_some().then_some("has-choice"))}>
-            <div class="bar-offers">{ offers }</div>
+            <div class="bar-offers">{ offers }{ views.clone() }</div>
             if navigation.main.is_some() {
                 <button
                     type="button"
@@ -82,7 +73,7 @@ pub(crate) fn Bar(props: &BarProps) -> Html {
                 { children.clone() }
             </div>
             if can_pause { { icon_button(play, "Pause", "bar-pause", html! { <i /> }, intent) } }
-            { navigation.main_button(main, intent) }
+            if let Some(main) = main { { navigation.main_button(main, intent) } }
         </footer>
     }
 }
@@ -111,7 +102,11 @@ fn repair_of(command: &str, title: String, intent: &Callback<Intent>) -> Html {
         Some((first, rest)) if command.len() <= COMMAND_CHARS_MAX => first.to_uppercase() + rest,
         Some(_) | None => "Repair".to_owned(),
     };
-    repair_button(label, title, command.to_owned(), intent)
+    let command = command.to_owned();
+    let onclick = intent.reform(move |_| Intent::Fault(FaultIntent::Intervene(command.clone())));
+    html! {
+        <button type="button" id="do-repair" class="button" {title} {onclick}>{ label }</button>
+    }
 }
 
 fn progress(progress: Progress) -> Html {

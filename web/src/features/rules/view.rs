@@ -9,19 +9,11 @@ use crate::ui::author_text::with_names_in_place;
 use crate::ui::intent::{Intent, ViewIntent};
 use crate::ui::widgets::citation;
 
-/// Why the panel shows no rule for the moment.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Withheld {
-    /// A rule would answer the open question.
-    Question,
-    /// The lesson has not named its bug yet, and the rules without it would be false.
-    Bug,
-}
-
 #[derive(Properties, PartialEq)]
 pub(crate) struct RulesProps {
     pub(crate) content: ByAddress<Content>,
-    pub(crate) withheld: Option<Withheld>,
+    /// Whether the lesson has yet to name its bug. The rules without it would be false.
+    pub(crate) is_withheld: bool,
     /// An embed stays with the run that its host has chosen.
     pub(crate) offers_examples: bool,
     pub(crate) intent: Callback<Intent>,
@@ -30,16 +22,14 @@ pub(crate) struct RulesProps {
 #[function_component]
 pub(crate) fn Rules(props: &RulesProps) -> Html {
     let Content { titles, rule, .. } = &*props.content;
-    let body = match props.withheld {
-        Some(Withheld::Question) => html! {
-            <p class="rules-withheld">{ "The rules come back with the answer." }</p>
-        },
-        Some(Withheld::Bug) => html! {
+    let body = if props.is_withheld {
+        html! {
             <p class="rules-withheld">
                 { "A bug has changed one of the rules. They come back once the lesson has named it." }
             </p>
-        },
-        None => html! {
+        }
+    } else {
+        html! {
             <>
                 <div class="rule-tabs" role="radiogroup" aria-label="Rule">
                     { for titles.iter().map(|title| tab(title, props)) }
@@ -49,7 +39,7 @@ pub(crate) fn Rules(props: &RulesProps) -> Html {
                 </ol>
                 <p class="code-source" title={citation(rule.source)}>{ rule.source }</p>
             </>
-        },
+        }
     };
     html! { <section id="rules" class="rules" aria-label="Rules">{ body }</section> }
 }

@@ -1,9 +1,9 @@
-//! The More menu of the player: undo, seeking and restarts.
+//! The More menu of the timeline: undo, seeking and restarts.
 
 use view_model::Branch;
 use yew::{Callback, Html, html};
 
-use super::{FooterProps, speeds};
+use super::{TimeRowProps, speeds};
 use crate::ui::intent::{
     Action, DialogAction, FaultAction, Intent, PageAction, PlaybackAction, PlaybackIntent,
     RunAction, ViewAction, action_info,
@@ -12,8 +12,8 @@ use crate::ui::menu::{checkbox_item, item, labelled_item};
 use crate::ui::widgets::{Enabled, seconds};
 
 /// The body of the menu.
-pub(super) fn more(footer: &FooterProps) -> Html {
-    let FooterProps { frame, playback, intent, .. } = footer;
+pub(super) fn more(row: &TimeRowProps) -> Html {
+    let TimeRowProps { frame, playback, intent, .. } = row;
     let item_if = |action, enabled: bool| {
         labelled_item(action, action_info(action).label, Enabled::from(enabled), intent)
     };
@@ -31,11 +31,11 @@ pub(super) fn more(footer: &FooterProps) -> Html {
                 { item_if(Action::Fault(FaultAction::Undo), frame.can_undo) }
                 { item_if(Action::Fault(FaultAction::Redo), frame.can_redo) }
             </div>
-            { branches(&footer.timeline.branches, intent) }
+            { branches(&row.timeline.branches, intent) }
             <div class="menu-group">
                 <div class="menu-item narrow-only">
                     <span aria-hidden="true">{ "Speed" }</span>
-                    { speeds(footer.playback.speed, &footer.intent) }
+                    { speeds(row.playback.speed, &row.intent) }
                 </div>
                 { for seeks.map(|action| item(action, intent)) }
                 if frame.script.iter().any(|action| action.scripted_stop) {
@@ -49,7 +49,6 @@ pub(super) fn more(footer: &FooterProps) -> Html {
             </div>
             <div class="menu-group">
                 { item(RunAction::Restart, intent) }
-                { item(RunAction::NewSeed, intent) }
                 if playback.can_return { { item(RunAction::PreviousRun, intent) } }
             </div>
         </>

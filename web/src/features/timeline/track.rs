@@ -6,7 +6,7 @@ use render::shapes::number;
 use view_model::{Alert, Band, Branch, Mark, MarkKind};
 use yew::{Callback, Html, MouseEvent, PointerEvent, classes, html};
 
-use super::{FooterProps, PLAYHEAD_ID, Scale};
+use super::{PLAYHEAD_ID, Scale, TimeRowProps};
 use crate::base::to_f64;
 use crate::ports::events;
 use crate::ui::intent::{Intent, PlaybackIntent};
@@ -27,15 +27,15 @@ const BREAK_WIDTH_MIN: f64 = 28.0;
 const CHAR_WIDTH: f64 = 11.0 * MONO_ADVANCE;
 
 /// The timeline, as a slider over everything played so far.
-pub(super) fn track(footer: &FooterProps) -> Html {
-    let timeline = &footer.timeline;
-    let scale = Scale::new(timeline.tip_us, &footer.stop_times_us);
-    let at_us = footer.frame.position.at_us;
-    let width = footer.width.max(40.0);
+pub(super) fn track(row: &TimeRowProps) -> Html {
+    let timeline = &row.timeline;
+    let scale = Scale::new(timeline.tip_us, &row.stop_times_us);
+    let at_us = row.frame.position.at_us;
+    let width = row.width.max(40.0);
     let x = |at_us: u64| scale.fraction(at_us) * width;
     let tip_us = timeline.tip_us;
-    let seek = seek_handler(&footer.intent, scale.clone(), tip_us);
-    let horizon_us = footer.horizon_us.unwrap_or(u64::MAX);
+    let seek = seek_handler(&row.intent, scale.clone(), tip_us);
+    let horizon_us = row.horizon_us.unwrap_or(u64::MAX);
     let up_to_horizon = |at_us: u64| x(at_us.min(horizon_us));
     let marks = &timeline.marks[..timeline.marks.partition_point(|it| it.at_us <= horizon_us)];
     html! {
@@ -77,14 +77,14 @@ pub(super) fn track(footer: &FooterProps) -> Html {
                 (to * width).min(x(tip_us)),
             )) }
             {
-                for footer.series.alerts
+                for row.series.alerts
                     .iter()
                     .filter(|it| it.from_us <= horizon_us)
                     .map(|it| alert(it, &up_to_horizon))
             }
-            { for timeline.branches.iter().map(|it| branch(it, &x, &footer.intent)) }
+            { for timeline.branches.iter().map(|it| branch(it, &x, &row.intent)) }
             { for without_overlaps(marks, &x).into_iter().map(|(at, it)| mark(at, it)) }
-            { for footer.stop_times_us.iter().map(|at_us| scripted_stop(x(*at_us))) }
+            { for row.stop_times_us.iter().map(|at_us| scripted_stop(x(*at_us))) }
             <g id={PLAYHEAD_ID} class="playhead">
                 <circle cx="0" cy={number(BAND_TOP + BAND_HEIGHT / 2.0)} r="7" />
             </g>

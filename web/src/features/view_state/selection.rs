@@ -16,13 +16,8 @@ impl ViewState {
         pane: &mut Pane,
         fx: &mut Effects,
     ) {
-        if let Some(selection) = &selection {
+        if selection.is_some() {
             self.show_inspector(fx);
-            // The picture shows the state of a node, but not that of a link or a message.
-            // Beside the editor, a message first shows the line that sent it.
-            let is_shown = matches!(selection, Selection::Actor(_))
-                || matches!(selection, Selection::Packet(_)) && pane.run.program().is_some();
-            self.drawer.is_open |= !self.is_simple() && !is_shown;
         }
         pane.select(selection);
         fx.invalidate(Derived::Panels);
@@ -41,11 +36,9 @@ impl ViewState {
         }
     }
 
-    /// On a phone, this also opens the drawer.
     pub(crate) fn select_tree_node(&mut self, node: u64, pane: &mut Pane, fx: &mut Effects) {
         if pane.tree_node != Some(node) {
             self.show_inspector(fx);
-            self.drawer.is_open |= !self.is_simple() && (self.is_narrow)();
             self.select(None, pane, fx);
             pane.tree_node = Some(node);
         }
@@ -85,9 +78,10 @@ impl ViewState {
         }
     }
 
-    /// In the simple player, the faults of a selected node would hide the choices of the next stop.
+    /// The faults of a selected node would hide the choices of the next stop. But whoever
+    /// inspects a node wants to see it change.
     pub(crate) fn clear_selection_for_stop(&mut self, pane: &mut Pane, fx: &mut Effects) {
-        if self.is_simple() {
+        if !self.shows(Tab::Inspect) {
             self.select(None, pane, fx);
         }
     }

@@ -13,7 +13,7 @@ use crate::ui::widgets::on_action;
 #[derive(Properties, PartialEq)]
 pub(crate) struct HelpProps {
     pub(crate) single_keys: SingleKeys,
-    pub(crate) arrows: Option<Arrows>,
+    pub(crate) arrows: Arrows,
     pub(crate) intent: Callback<Intent>,
 }
 
@@ -26,7 +26,7 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
     let on_arrows = props.intent.reform(|event: Event| {
         Intent::Arrows(if events::is_checked(&event) { Arrows::Stops } else { Arrows::Events })
     });
-    let arrows_page = props.arrows == Some(Arrows::Stops);
+    let arrows_page = props.arrows == Arrows::Stops;
     html! {
         <>
             <p>
@@ -39,7 +39,7 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
             </label>
             <label class="switch">
                 <input type="checkbox" checked={arrows_page} onchange={on_arrows} />
-                { "Arrow keys move between stops and slides, except with all controls" }
+                { "Arrow keys move between stops and slides, unless the timeline is shown" }
             </label>
             { for HelpSection::ALL.into_iter().map(|it| section_view(it, &props.intent)) }
             <h3 class="panel-title">{ "Picture" }</h3>

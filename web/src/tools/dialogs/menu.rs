@@ -33,7 +33,7 @@ enum Page {
     Top,
     /// The group of actions with this index.
     Group(usize),
-    /// The facts of the inspector, which the simple player has no drawer for.
+    /// The facts of the inspector, for when Details is closed.
     Details,
 }
 

@@ -71,8 +71,7 @@ pub(super) fn pictures(next: Next, workspace: &Workspace) -> Option<Vec<Picture>
                 let images = vec![(super::drawing()?.card)(deck, index)?];
                 return Some(vec![Picture { label: String::new(), images }]);
             }
-            let place = if workspace.view.is_simple() { Place::FirstStop } else { Place::Start };
-            (deck.slides[index].clone(), place)
+            (deck.slides[index].clone(), Place::FirstStop)
         }
     };
     (super::drawing()?.preview)(&slide, place)

@@ -130,7 +130,7 @@ impl Whiteboard {
         let Some(last) = self.moves.iter().rfind(|made| made.first_step <= step) else {
             return isolated(&pane.run.saved.about);
         };
-        let why = why_button("do-why", "", intent);
+        let why = why_button(intent);
         match challenge.evidence().filter(|_| challenge.is_solved) {
             Some(evidence) => html! { <>{ told(&evidence.clone().finished()) }{ " " }{ why }</> },
             None => html! {

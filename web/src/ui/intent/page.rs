@@ -3,7 +3,6 @@
 /// An action that needs the browser, or changes a preference.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum PageAction {
-    AllControls,
     WaitAtStops,
     Menu,
     System,
@@ -26,7 +25,7 @@ pub(crate) enum SingleKeys {
     Off,
 }
 
-/// What the arrow keys move between in the simple player.
+/// What the arrow keys move between in a run with stops.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Arrows {
     Stops,

@@ -29,7 +29,7 @@ pub(crate) enum ViewAction {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum ViewIntent {
     Select(Option<Selection>),
-    /// Selects a node, and in the simple player moves the focus to its actions.
+    /// Selects a node, and moves the focus to its actions.
     Enter(scene::ActorId),
     /// Selects a server by its index.
     SelectServer(usize),

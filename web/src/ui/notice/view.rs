@@ -7,7 +7,7 @@ use yew::{AttrValue, Callback, Html, Properties, function_component, html, use_s
 
 use super::{LoadError, Notice};
 use crate::base::ByAddress;
-use crate::ui::intent::{Arrows, DialogAction, Intent};
+use crate::ui::intent::{DialogAction, Intent};
 use crate::ui::widgets::{Enabled, button_without_id, never_empty, open_link_on_submit};
 
 #[derive(Properties, PartialEq)]
@@ -51,7 +51,6 @@ pub(crate) fn Notices(props: &NoticesProps) -> Html {
                 Some(Notice::Text(text)) => toast(text, intent),
                 Some(Notice::AuthorNote(note)) => author_note(note, intent),
                 Some(Notice::Diverged(sentence)) => diverged(sentence, intent),
-                Some(Notice::ArrowChoice) => arrow_choice(intent),
                 Some(Notice::LoadFailed(error)) => open_error(error, intent),
             } }
         </div>
@@ -93,20 +92,6 @@ fn dismiss(intent: &Callback<Intent>) -> Html {
 
 fn toast(text: &AttrValue, intent: &Callback<Intent>) -> Html {
     html! { <div class="notice toast"><p>{ text.clone() }</p>{ dismiss(intent) }</div> }
-}
-
-fn arrow_choice(intent: &Callback<Intent>) -> Html {
-    let button = |arrows, class: &'static str, label: &'static str| {
-        let onclick = intent.reform(move |_| Intent::Arrows(arrows));
-        html! { <button type="button" {class} {onclick}>{ label }</button> }
-    };
-    html! {
-        <div class="notice toast">
-            <p>{ "What should the arrow keys move between?" }</p>
-            { button(Arrows::Stops, "button small primary", "Stops and slides") }
-            { button(Arrows::Events, "button small", "Single events") }
-        </div>
-    }
 }
 
 /// The note in a link or file. It is marked as a quotation, because it is untrusted.

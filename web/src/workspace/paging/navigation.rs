@@ -4,7 +4,7 @@ use view_model::{TaskState, WhatIf};
 
 use super::{Next, Paging};
 use crate::features::deck::OpenDeck;
-use crate::features::navigation::{Context, Navigation, Progress};
+use crate::features::navigation::{Navigation, Progress};
 use crate::pane::run::Origin;
 use crate::ui::intent::{
     Action, DialogAction, PlaybackAction, QuestionAction, RunAction, action_info,
@@ -24,13 +24,6 @@ impl Paging<'_> {
         let is_slide = self.deck.is_some() || self.edited_slide.is_some();
         Navigation {
             frame: frame.clone(),
-            context: if self.is_card {
-                Context::Card
-            } else if self.has_story() {
-                Context::Story
-            } else {
-                Context::Free
-            },
             is_playing: self.session.player.is_playing(),
             what_if,
             progress,

@@ -263,7 +263,6 @@ impl<S: Store> DeckDraft<S> {
         let position = workspace.session.save(OpensAt::Playhead).0.position;
         let at_us = position.map_or(0, |position| position.at_us);
         if stored != workspace.slide_runs() {
-            let level = workspace.view.level;
             let has_same_script = stored.runs.0.script == workspace.slide_runs().runs.0.script;
             let stops = workspace.stops().progress();
             let stop = (has_same_script && stops.here.is_some()).then_some(stops.reached);
@@ -278,8 +277,7 @@ impl<S: Store> DeckDraft<S> {
                 seek_stop(number, &mut workspace.session, fx);
             }
             // To the user this is still the same run, so the controls stay as they are.
-            fx.take_stale(Derived::Level);
-            workspace.view.set_level(level, fx);
+            fx.take_stale(Derived::Timeline);
         }
         workspace.edit_slide(&slide, index, fx);
     }

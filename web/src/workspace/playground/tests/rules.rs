@@ -5,7 +5,6 @@ use view_model::CodeLine;
 
 use super::*;
 use crate::features::caption::CaptionText;
-use crate::features::rules::view::Withheld;
 use crate::pane::run::Origin;
 use crate::ui::intent::{PlaybackIntent, ViewAction, ViewIntent};
 use crate::workspace::Restart;
@@ -104,15 +103,12 @@ fn slide_opens_with_its_rule_but_not_at_a_question() {
         [[slide]]\nscenario = 'double-vote'\n";
     let mut user = User::open("");
     user.act(|page, fx| page.follow_link(&Link::parse(DECK), fx).unwrap());
-    assert_eq!((user.rule().title, user.0.algorithm().withheld_rules()), ("Voting", None));
+    assert_eq!((user.rule().title, user.0.algorithm().shows_rules()), ("Voting", true));
     while !user.0.quiz().is_asking() {
         user.act(|page, fx| page.perform_playback(PlaybackAction::NextStop, fx));
         user.frame();
     }
-    assert_eq!(
-        (user.rule().title, user.0.algorithm().withheld_rules()),
-        ("Voting", Some(Withheld::Question))
-    );
+    assert!(user.0.view.rules.is_open && !user.0.algorithm().shows_rules());
     user.act(|page, fx| page.go_to_slide(1, fx));
     assert!(user.0.algorithm().offers_rules() && !user.0.algorithm().shows_rules());
 }
@@ -139,7 +135,7 @@ fn example_shows_its_changed_lines() {
 #[test]
 fn shared_moment_shows_its_violation() {
     let mut user = User::open("#scenario=old-term-entry-broken&stop=99");
-    user.0.view.level = crate::features::view_state::Level::Simple;
+    user.0.view.needs_timeline = false;
     let violation = user.0.caption_row().violation.expect("it has happened");
     assert_eq!(violation.start_us, Some(0));
     user.act(|page, fx| page.session.handle(&PlaybackIntent::PlayFrom(0), fx));
