@@ -132,7 +132,7 @@ function allSelectors() {
   return [...document.styleSheets].flatMap((sheet) => collect(sheet.cssRules, ""));
 }
 
-// One such rule slows down every frame: see "The picture" in docs/internals/design-page.md.
+// One such rule slows down every frame: see "The picture" in web/README.md.
 test("no rule below a :has() applies to any element, or to a common one", async () => {
   const page = await synod.openPage();
   const selectors = (await page.evaluate(allSelectors)).flatMap((list) => split(list, ","));

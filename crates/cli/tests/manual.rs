@@ -76,7 +76,8 @@ fn anchor(heading: &str) -> String {
 #[ignore = "slow: checks the manual against real output"]
 fn links_and_paths_exist() {
     let mut broken = Vec::new();
-    for path in [pages_in("."), pages_below("docs")].concat() {
+    let pages = [pages_in("."), pages_below("docs"), pages_below("crates"), pages_below("web")];
+    for path in pages.concat() {
         let page = Page::read(&path);
         for link in page.links.iter().filter(|link| !link.contains("://")) {
             let (file, anchor) = link.split_once('#').unwrap_or((link, ""));
