@@ -164,7 +164,7 @@ fn run(line: &str, folder: &Path) -> String {
 #[test]
 fn tutorial_listings_match_source_files() {
     let text = |path: &str| std::fs::read_to_string(root().join(path)).expect("the file exists");
-    let page = text("docs/guide/writing-a-system.md");
+    let page = text("crates/tutorial/README.md");
     let blocks = page.split("```").skip(1).step_by(2).filter(|block| !block.starts_with("sh\n"));
     let shown = blocks.flat_map(|block| block.lines().skip(1)).filter(|line| !line.is_empty());
     let files = [

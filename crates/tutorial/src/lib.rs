@@ -1,4 +1,4 @@
-//! Two-phase commit, the system that `docs/guide/writing-a-system.md` builds.
+//! Two-phase commit, the system that `crates/tutorial/README.md` builds.
 
 mod node;
 mod system;

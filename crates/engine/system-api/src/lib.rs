@@ -18,7 +18,7 @@
 //! of it to the page.
 //!
 //! Most of a model is data. This declares a setting, the nodes that follow from it, and an
-//! invariant. `docs/guide/writing-a-system.md` builds a whole system.
+//! invariant. `crates/tutorial/README.md` builds a whole system.
 //!
 //! ```
 //! use sim::sentence;
