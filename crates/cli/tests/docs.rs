@@ -253,7 +253,7 @@ fn raft_trace_is_documented() {
     let mut names = names_in_traces(scenarios);
     names.extend(names_in_trace(EVERY_SETTING));
     assert!(names.len() > 80, "{}", names.len());
-    assert_documented(&names, "docs/reference/trace.md", &text("docs/reference/trace.md"));
+    assert_documented(&names, "raft");
 }
 
 /// Raft is checked above, and ZooKeeper in `trace_zookeeper.rs`.
@@ -270,12 +270,17 @@ fn other_traces_are_documented() {
         );
         // The minimum guards against a broken extraction, so a small system is exempt.
         assert!(names.len() > 80 || system.scenarios.len() < 3, "{name}: {}", names.len());
-        let page = format!("docs/reference/trace/{name}.md");
-        assert_documented(&names, &page, &(text("docs/reference/trace.md") + &text(&page)));
+        assert_documented(&names, name);
     }
 }
 
-fn assert_documented(names: &BTreeSet<String>, page: &str, document: &str) {
+fn assert_documented(names: &BTreeSet<String>, system: &str) {
+    let page = format!("crates/systems/{system}/TRACE.md");
+    let mut document = text("docs/reference/trace.md") + &text(&page);
+    // A system that contains Raft refers to its messages and notes.
+    if document.contains("(../raft/TRACE.md#notes)") {
+        document += &text("crates/systems/raft/TRACE.md");
+    }
     // A field for each follower is documented by that of s1.
     for name in names.iter().filter(|it| !it.ends_with("matchIndex") || it.starts_with("s1 ")) {
         assert!(document.contains(&format!("`{name}`")), "{page} does not name {name}");

@@ -1,4 +1,5 @@
-//! An independent checker of Raft traces, based only on `docs/reference/trace.md`.
+//! An independent checker of Raft traces, based only on `docs/reference/trace.md` and
+//! `crates/systems/raft/TRACE.md`.
 //!
 //! It tracks the state of every server line by line, and [`rules`] checks that state. Two fields
 //! have stored names: `words` is the command of a step, and `breaches` lists the violations.

@@ -64,7 +64,7 @@ struct MessageLine {
     fields: BTreeMap<&'static str, String>,
 }
 
-/// Traces the state of a node as the facts of its inspector. `docs/reference/trace/redis.md` is an
+/// Traces the state of a node as the facts of its inspector. `crates/systems/redis/TRACE.md` is an
 /// example.
 #[derive(Default)]
 pub struct InspectorTracer(TracedStates);
@@ -82,7 +82,7 @@ impl Tracer for InspectorTracer {
 pub enum Wording {
     /// Today's words, and the display names of nodes.
     Inspector,
-    /// The words of `docs/reference/trace`, and the ids of nodes.
+    /// The words of the system's `TRACE.md`, and the ids of nodes.
     Trace,
 }
 

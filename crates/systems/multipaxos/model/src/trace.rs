@@ -1,4 +1,4 @@
-//! Traces the facts of a node, in the words of `docs/reference/trace/multipaxos.md`.
+//! Traces the facts of a node, in the words of `crates/systems/multipaxos/TRACE.md`.
 
 use protocol::NodeId;
 use sim::World;

@@ -1,4 +1,4 @@
-//! The ZooKeeper part of a trace: states and clients. `docs/reference/trace/zookeeper.md` documents
+//! The ZooKeeper part of a trace: states and clients. `crates/systems/zookeeper/TRACE.md` documents
 //! every field. The keys and values are a stored format.
 
 use std::collections::BTreeMap;
