@@ -1,5 +1,5 @@
 //! Replays recordings of real servers on a simulated system, and lists the differences
-//! (`docs/reference/recording.md`).
+//! (`crates/systems/RECORDINGS.md`).
 
 mod session;
 mod terminal;

@@ -1,5 +1,5 @@
 //! Replays a recording of `etcdctl`: each command goes from a simulated client through a cluster
-//! of three members and back (`docs/reference/recording.md`).
+//! of three members and back (`crates/systems/RECORDINGS.md`).
 
 use std::rc::Rc;
 

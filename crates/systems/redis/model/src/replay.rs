@@ -1,5 +1,5 @@
 //! Replays a recording of `redis-cli`: each command goes from a simulated client to the simulated
-//! server and back (`docs/reference/recording.md`).
+//! server and back (`crates/systems/RECORDINGS.md`).
 
 use redis::{Action, Bytes};
 use sim::World;

@@ -1,4 +1,4 @@
-//! Replays recordings of a real ZooKeeper on a simulated ensemble (`docs/reference/recording.md`).
+//! Replays recordings of a real ZooKeeper on a simulated ensemble (`crates/systems/RECORDINGS.md`).
 
 use std::collections::BTreeMap;
 use std::rc::Rc;

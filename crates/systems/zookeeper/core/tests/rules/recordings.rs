@@ -1,6 +1,6 @@
 //! Checks that the recordings of a real ZooKeeper are transcribed with their results unchanged.
 //! `crates/cli/tests/replay.rs` replays them on a simulated ensemble, and
-//! `docs/reference/recording.md` describes the format.
+//! `crates/systems/RECORDINGS.md` describes the format.
 
 use serde_json::Value;
 
