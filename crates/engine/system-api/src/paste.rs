@@ -4,7 +4,8 @@
 //! cause. It removes prompts ([`prompt`]), finds the lines and their input ([`lines`]) and the
 //! commands of each line ([`separators`]). It repairs what word processors ([`typography`]) and
 //! keyboards ([`lookalikes`]) do, and how names are listed ([`names`]). A system adds only its
-//! [`Syntax`]. `docs/reference/pasting.md` has the rules.
+//! [`Syntax`]. `docs/reference/pasting.md` is for users, and `catalog`'s test
+//! `conformance/paste.rs` has an example of each rule.
 //!
 //! Invariant: reading a command that the reader returned gives the same command.
 
