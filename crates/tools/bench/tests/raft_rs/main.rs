@@ -3,7 +3,7 @@
 //! Each server of a fuzz run has a *shadow*: a server of the library that gets the same messages,
 //! timeouts, requests and syncs. After every step, the two must have the same role, term, vote, log
 //! and commit index, and must have given the same votes and acknowledgements.
-//! `docs/systems/raft.md` lists the known differences, and what is not compared.
+//! `allowance.rs` lists the known differences, and the crate's `README.md` what is not compared.
 
 mod allowance;
 mod comparison;
