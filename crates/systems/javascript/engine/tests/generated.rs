@@ -26,8 +26,8 @@ const BATCH: usize = 100;
 /// The most differences that are shrunk, which takes seconds for each.
 const REPORTED_MAX: usize = 5;
 
-/// The seeds that show a known difference of `docs/reference/node-interface.md`: a quotient that
-/// should be -0, and an iterator that a generator leaves open.
+/// The seeds that show a known difference of `crates/systems/javascript/README.md`: a quotient
+/// that should be -0, and an iterator that a generator leaves open.
 const KNOWN: [usize; 2] = [7_022, 7_760];
 
 /// What a program has printed.
