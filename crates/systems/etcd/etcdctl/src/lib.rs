@@ -1,7 +1,8 @@
 //! The command line of `etcdctl` 3.4: parses an [`Invocation`] and formats a [`Reply`].
 //!
 //! This crate does no I/O. Flags, output and errors match the real program, and are checked against
-//! recordings (`crates/systems/RECORDINGS.md`). An unsupported feature gives an error that names it.
+//! recordings (`crates/systems/RECORDINGS.md`). An unsupported feature gives an error that names
+//! it.
 
 mod command;
 mod endpoint;
