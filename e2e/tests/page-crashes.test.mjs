@@ -24,6 +24,7 @@ async function assertShows(page, selector) {
 
 test("a run with hidden logs gives way to one with a switch above its logs", async () => {
   const page = await synod.openPage({ hash: "deck=raft&slide=introduction" });
+  await page.click("#do-details");
   await page.waitForSelector(".logs.is-reserved", { state: "attached" });
   await follow(page, "scenario=election&view=servers");
   await assertShows(page, ".key-table .views");

@@ -219,7 +219,7 @@ test("a low window gives the code its height and shows one panel, and a large on
   assert.deepEqual(await visible(), ["#task"]);
   await page.press("#show-checks", "Enter");
   assert.deepEqual(await visible(), [".checks"]);
-  await page.click(".button.play");
+  await page.click("#do-play");
   assert.deepEqual(await visible(), ["#stage"], "Play shows the run");
   await api(page).pause();
   await page.setViewportSize(MONITOR);

@@ -49,6 +49,7 @@ const question = (page) => page.evaluate(() => document.querySelector(".question
 test("with a bug: the page names the bug, stops at the violation, and names the invariant", async () => {
   const page = await openFromGallery("Figure 8: committed too early", { size: SIZES.tablet });
   await eventually.match(() => page.textContent(".bug-badge"), /^Injected bug: /);
+  await page.keyboard.press("i");
   const { invariants: statuses } = (await api(page).state()).frame;
   await eventually.equal(() => page.textContent("#invariants-button .badge-text"), `${statuses.length} invariants hold`);
   assert.equal(await page.locator(".violation").count(), 0);

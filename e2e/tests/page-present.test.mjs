@@ -41,7 +41,6 @@ async function openDeck(options) {
 
 async function atQuestion(options) {
   const page = await openDeck(options);
-  await forward(page);
   assert.match((await forward(page)).text, /\?$/);
   return page;
 }
@@ -119,17 +118,15 @@ test("in the lecture view a drag leaves a trail that fades, and only Shift lets 
   await page.done();
 });
 
-test("in an old link the first arrow steps one event, and offers a choice that is remembered", async () => {
+test("the arrows step by events once that is chosen, which is remembered", async () => {
   const page = await synod.openPage({ hash: "deck=raft&slide=introduction&stop=3" });
   const { step } = await api(page).state();
-  await page.keyboard.press("ArrowRight");
-  await page.getByRole("button", { name: "Stops and slides" }).click();
-  assert.equal((await api(page).state()).step, step + 1);
+  await page.keyboard.press("?");
+  await page.getByLabel("Arrow keys move between stops").uncheck();
   await page.reload();
   await isReady(page);
-  await page.keyboard.press("ArrowLeft");
-  const { frame } = await api(page).state();
-  assert.ok(Number.isInteger(frame.scripted_stop) && frame.position.step < step, "it is at an earlier stop");
+  await page.keyboard.press("ArrowRight");
+  assert.equal((await api(page).state()).step, step + 1);
   await page.done();
 });
 
@@ -219,7 +216,7 @@ test("the speaker window shows notes, next step and clock, and controls the main
   assert.equal(await speaker.textContent("#speaker-next"), "Next slide: Leader crash");
   await speaker.keyboard.press("PageDown");
   await eventually.equal(async () => (await place(page)).slide, "2 of 3");
-  const { text: question } = await forward(page);
+  const { text: question } = await place(page);
   await eventually.equal(() => speaker.textContent("#speaker-now"), question);
   const next = await speaker.textContent("#speaker-next");
   await screenshot(speaker, "speaker");

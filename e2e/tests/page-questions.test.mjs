@@ -35,7 +35,6 @@ after(() => synod.stop());
 async function atQuestion(options) {
   const page = await synod.openPage(options);
   assert.deepEqual(await api(page).open(DECK), { ok: true, error: null });
-  await forward(page);
   return page;
 }
 
@@ -58,7 +57,7 @@ for (const [size, pick, label] of [
     });
     await stopped(page);
     await eventually.equal(async () => (await place(page)).text, "s3 keeps waiting.");
-    assert.deepEqual([await stage(), await page.locator(".diagnosis").count()], [box, 1]);
+    assert.deepEqual([await stage(), await page.locator(".diagnosis").count()], [box, 0], "the caption says why");
     await forward(page);
     assert.match(await verdict(page), new RegExp(`${label}. ${ANSWER}`));
     assert.deepEqual([await stage(), await axe(page)], [box, []]);

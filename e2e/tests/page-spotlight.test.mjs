@@ -68,7 +68,7 @@ test("only what the view draws is a subject", async () => {
   assert.equal(await page.locator(".is-discarded.is-subject").count(), 2);
   assert.deepEqual(await spotlight(page), ["entry:y=2"]);
   await api(page).open("#deck=raft&slide=old-leader&pause=3");
-  await page.check("#show-sequence", { force: true });
+  await page.keyboard.press("Shift+T");
   await eventually.deepEqual(() => spotlight(page), ["node:1", "node:4"]);
   await page.hover(".mention >> text=s5");
   await eventually.deepEqual(() => subjects(page, ".sequence-halos [data-pointed]"), ["node:4"]);

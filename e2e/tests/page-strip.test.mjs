@@ -39,6 +39,7 @@ async function atOutcome(options) {
 
 test("an outcome has a labelled outage above its baseline, and the keys select and explain it", async () => {
   const page = await atOutcome();
+  await page.click("#do-details");
   await eventually.match(async () => (await labels(page, "#strip")).join("|"), /^c1\|nobody, [\d.]+ s\|c2\|c1/);
   assert.equal(await page.textContent("#strip .is-baseline .strip-title"), "without the crash");
   assert.match(await page.textContent("#strip-text"), /c1 crashes at 1.17 s, the session of c1 expires at/);
@@ -74,6 +75,7 @@ test("on a phone a tap selects a bar and offers Why?", async () => {
 
 test("Share saves the strip of an outcome; Compare puts both runs on one axis, and leads to many seeds", async () => {
   const page = await atOutcome();
+  await page.click("#do-details");
   await page.keyboard.press("l");
   await page.click("#share-show-more");
   const [download] = await Promise.all([page.waitForEvent("download"), page.click("#save-strip-svg")]);
@@ -132,7 +134,6 @@ test("the deck editor gives a slide a strip, which its handout has too", async (
 
   for (const [address, hasStrip] of [[link, false], [await page.inputValue("#deck-link"), true]]) {
     const reader = await synod.openPage({ hash: address.split("#")[1] });
-    await jumpToPausePoint(reader);
     await eventually.deepEqual(() => reader.locator("#strip .strip-title").allTextContents(), hasStrip ? ["Leader"] : []);
     await showHandout(reader);
     const last = reader.locator(".handout figure").last().locator("img").last();

@@ -142,6 +142,7 @@ test("a link keeps the chosen view, and whether the run stops at pause points", 
 
   for (const [link, logs, pauses] of [[hash, 1, true], [plain, 0, false]]) {
     const other = await synod.openPage({ hash: link });
+    await other.click("#do-details");
     await other.waitForSelector(".views");
     await eventually.equal(() => other.locator(".key-table .logs").count(), logs);
     await eventually.equal(() => other.locator(".tree").count(), 1 - logs);

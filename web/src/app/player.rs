@@ -101,7 +101,7 @@ impl App {
     fn bar(&self) -> Html {
         let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
         // The author, a verdict or an outcome has said why already.
-        let is_told = workspace.pane().data.frame.is_told()
+        let is_told = workspace.pane().data.frame.is_told() && !self.shows_details()
             || workspace.quiz().verdict().is_some()
             || workspace.pane().run.simulation.outcome().is_some();
         // An author needs its room for the buttons that end the stall.

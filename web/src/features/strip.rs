@@ -67,9 +67,11 @@ impl Strips {
             && view.arrangement(&session.runs.active) == Arrangement::Sequence;
         let has_outcome =
             panes.iter().any(|pane| pane.run.simulation.consequences().outcome().is_some());
-        let main = source.main().filter(|_| !is_figure || has_outcome);
-        let scenes = panes.iter().map(|pane| &pane.data.frame.scene);
-        let main = main.map(|strip| strip.without_baseline().with_charts(scenes));
+        let mut main = source.main().filter(|_| !is_figure || has_outcome);
+        if !view.is_detailed() {
+            let scenes = panes.iter().map(|pane| &pane.data.frame.scene);
+            main = main.map(|strip| strip.without_baseline().with_charts(scenes));
+        }
         update(&mut self.main, source.timeline().or(main));
         update(&mut self.all, view.shows(Tab::Metrics).then(|| source.all_lanes()));
     }

@@ -207,8 +207,9 @@ impl Captions<'_> {
         } else {
             frame.reported.as_ref()?
         };
-        // A playground tells an expected one as a headline.
-        let is_headline = self.playground.is_some() && report.broken_assumption.is_some();
+        // A playground tells it as a headline. On its whiteboard, the caption is about the move.
+        let is_headline = self.playground.is_some()
+            && (report.broken_assumption.is_some() || !pane.run.simulation.is_on_whiteboard());
         if is_headline || pane.dismissed_violation == Some(report.step) {
             return None;
         }

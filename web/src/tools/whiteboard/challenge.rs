@@ -192,13 +192,8 @@ impl Whiteboard {
                 if let Some((label, sent)) = self.help.next_offer(challenge) {
                     { button("do-hint", label, "", own(sent)) }
                 }
-                <span
-                    class="gap"
-                />
+                <span class="gap" />
                 { last }
-                if let Some(deck) = &workspace.deck {
-                    <span class="move-hint wide-only">{ deck.counter() }</span>
-                }
                 if let Some((label, onclick)) = way_on {
                     { button("do-continue", label, class, onclick) }
                 }
