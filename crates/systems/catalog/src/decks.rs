@@ -42,6 +42,11 @@ impl BuiltIn {
         self.has_code
     }
 
+    /// The link to its first slide.
+    pub fn link(&self) -> String {
+        format!("#deck={}", self.name)
+    }
+
     /// The TOML source. It is empty until the page has loaded the part that has it.
     pub fn toml(&self) -> &'static str {
         self.text_in(if self.has_code { files_with_code() } else { files_without_code(self.name) })
@@ -246,16 +251,18 @@ pub fn check(deck: &Deck) -> Result<(), String> {
     deck.slides.iter().zip(1..).try_for_each(|(slide, number)| {
         let opens = Runs::of(slide).and_then(|runs| runs.map_or(Ok(()), |it| it.open().map(drop)));
         let opens = opens.and_then(|()| slider::SliderRuns::of(slide).map(drop));
-        let opens = opens.and_then(|()| check_playground(slide));
+        let opens = opens.and_then(|()| check_buttons(slide));
         opens.map_err(|error| format!("Slide {number}: {error}"))
     })
 }
 
-fn check_playground(slide: &Slide) -> Result<(), String> {
-    if let Content::Card(card) = &slide.content
-        && !card.playground.is_empty()
-    {
+fn check_buttons(slide: &Slide) -> Result<(), String> {
+    let Content::Card(card) = &slide.content else { return Ok(()) };
+    if !card.playground.is_empty() {
         crate::playground::listing(&card.playground)?;
+    }
+    if !card.lesson.is_empty() {
+        require_built_in(&card.lesson)?;
     }
     Ok(())
 }

@@ -126,7 +126,7 @@ pub static CARDS: [Card; 6] = [ELECTION, PARTITION, BYZANTINE, OUTAGES, CHALLENG
 
 /// The link to the first lesson of the course.
 pub fn lesson_link() -> String {
-    format!("#deck={}", crate::decks::COURSE[0].name)
+    crate::decks::COURSE[0].link()
 }
 
 /// Goes to the first reply of the default run, by which it has a leader that everybody knows.

@@ -64,6 +64,19 @@ fn decks_have_required_sections() {
     }
 }
 
+#[test]
+fn card_leads_only_to_a_known_lesson() {
+    let check = |fields: &str| {
+        let deck = deck::read(&format!("deck = 1\n[[slide]]\n{fields}"));
+        decks::check(&deck.map_err(|error| error.to_string())?)
+    };
+    assert_eq!(check("title = 'Next'\nlesson = 'zookeeper'"), Ok(()));
+    let unknown = check("title = 'Next'\nlesson = 'zab'").unwrap_err();
+    assert!(unknown.starts_with("Slide 1: Unknown deck “zab”"), "{unknown}");
+    let on_run = check("scenario = 'election'\nlesson = 'raft'").unwrap_err();
+    assert!(on_run.contains("only a title card"), "{on_run}");
+}
+
 /// A default id would change with the title, and break links.
 #[test]
 fn slides_state_their_ids() {

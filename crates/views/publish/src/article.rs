@@ -148,6 +148,9 @@ impl Writer<'_> {
                     }
                 }
             }
+            @if let Some((page, lesson)) = self.links.page.zip(catalog::decks::built_in(&card.lesson)) {
+                p { a.button href={ (page) (lesson.link()) } { "Open the lesson" } }
+            }
             (self.prose.paragraphs(&slide.conclusion))
         }
     }

@@ -112,25 +112,7 @@ pub(crate) fn CardView(props: &CardViewProps) -> Html {
                     { points(card) }
                     { table(card) }
                 }
-                if !card.exercise.is_empty() { { exercise_button(&card.exercise, intent) } }
-                if let Ok(system) = catalog::playground::listing(&card.playground) {
-                    <p>
-                        { playground_link(
-                            system.name, "Open the playground", "button large", intent
-                        ) }
-                        if let Some(link) = catalog::challenges::link_for_system(system.name) {
-                            { " " }
-                            <a
-                                id="open-challenges"
-                                class="button large"
-                                href={link.clone()}
-                                onclick={on_follow(&link, intent)}
-                            >
-                                { "Take the challenges" }
-                            </a>
-                        }
-                    </p>
-                }
+                if card.has_buttons() { { onward_buttons(card, intent) } }
             </div>
         </section>
     }
@@ -146,19 +128,39 @@ fn arrange(deck: &Deck, index: usize, behind: Companion) -> Option<(Layout, Opti
     Some((layout, layout.picture.map(|room| picture::on_screen(&mut still, room))))
 }
 
+/// The buttons that lead to an exercise, a playground with its challenges, or a lesson.
+fn onward_buttons(card: &Card, intent: &Callback<Intent>) -> Html {
+    let link = |id: &'static str, label: &'static str, href: String| {
+        let onclick = on_follow(&href, intent);
+        html! { <a {id} class="button large" {href} {onclick}>{ label }</a> }
+    };
+    html! {
+        <p class="slide-onward">
+            if !card.exercise.is_empty() { { exercise_button(&card.exercise, intent) } }
+            if let Ok(system) = catalog::playground::listing(&card.playground) {
+                { playground_link(system.name, "Open the playground", "button large", intent) }
+                if let Some(href) = catalog::challenges::link_for_system(system.name) {
+                    { link("open-challenges", "Take the challenges", href) }
+                }
+            }
+            if let Some(lesson) = catalog::decks::built_in(&card.lesson) {
+                { link("open-lesson", "Open the lesson", lesson.link()) }
+            }
+        </p>
+    }
+}
+
 fn exercise_button(key: &str, intent: &Callback<Intent>) -> Html {
     let open = WorkbenchIntent::Open(key.to_owned());
     html! {
-        <p>
-            <button
-                type="button"
-                id="open-exercise"
-                class="button large"
-                onclick={intent.reform(move |_| open.clone().into())}
-            >
-                { "Open the exercise" }
-            </button>
-        </p>
+        <button
+            type="button"
+            id="open-exercise"
+            class="button large"
+            onclick={intent.reform(move |_| open.clone().into())}
+        >
+            { "Open the exercise" }
+        </button>
     }
 }
 

@@ -32,12 +32,19 @@ pub struct Card {
     pub exercise: String,
     /// The system whose playground a button opens; may be empty.
     pub playground: String,
+    /// The built-in deck that a button opens; may be empty.
+    pub lesson: String,
 }
 
 impl Card {
     /// Whether it has a figure, a table or a picture of its own.
     pub const fn has_visual(&self) -> bool {
         self.figure.is_some() || !self.rows.is_empty() || self.picture.is_some()
+    }
+
+    /// Whether it leads to an exercise, a playground or a lesson.
+    pub const fn has_buttons(&self) -> bool {
+        !self.exercise.is_empty() || !self.playground.is_empty() || !self.lesson.is_empty()
     }
 }
 

@@ -124,6 +124,7 @@ const SLIDE_FIELDS: &[&str] = &[
     "code",
     "exercise",
     "playground",
+    "lesson",
     "prose",
     "conclusion",
 ];
@@ -222,6 +223,9 @@ fn check_kind(slide: &Fields<'_>) -> Result<(), FileError> {
     if has_run && slide.has("playground") {
         return Err(slide.error("playground", "only a title card can have a `playground`"));
     }
+    if has_run && slide.has("lesson") {
+        return Err(slide.error("lesson", "only a title card can have a `lesson`"));
+    }
     Ok(())
 }
 
@@ -246,9 +250,18 @@ fn read_card(slide: &Fields<'_>) -> Result<Card, FileError> {
     let rows = read_rows(slide)?;
     let omits_cover = slide.value("picture").and_then(DeValue::as_str) == Some("none");
     let picture = if omits_cover { None } else { read_picture(slide)? };
-    let exercise = read_line(slide, "exercise", TITLE_MAX)?;
-    let playground = read_line(slide, "playground", TITLE_MAX)?;
-    Ok(Card { title, subtitle, points, figure, rows, picture, omits_cover, exercise, playground })
+    Ok(Card {
+        title,
+        subtitle,
+        points,
+        figure,
+        rows,
+        picture,
+        omits_cover,
+        exercise: read_line(slide, "exercise", TITLE_MAX)?,
+        playground: read_line(slide, "playground", TITLE_MAX)?,
+        lesson: read_line(slide, "lesson", TITLE_MAX)?,
+    })
 }
 
 /// Leaves out empty rows, and fills short ones with empty cells.

@@ -61,6 +61,7 @@ fn write_card(card: &Card, text: &mut String) -> fmt::Result {
     write_optional("figure", card.figure.map_or("", ConceptFigure::name), text)?;
     write_optional("exercise", &card.exercise, text)?;
     write_optional("playground", &card.playground, text)?;
+    write_optional("lesson", &card.lesson, text)?;
     if let Some(StopRef { slide, stop }) = &card.picture {
         writeln!(text, "picture = {{ slide = {}, stop = {stop} }}", Quoted(slide))?;
     } else if card.omits_cover && !card.has_visual() {

@@ -188,7 +188,7 @@ fn table_height(card: &Card, card_size: f64) -> f64 {
 }
 
 fn button_height(card: &Card) -> f64 {
-    if card.exercise.is_empty() && card.playground.is_empty() { 0.0 } else { BUTTON_HEIGHT }
+    if card.has_buttons() { BUTTON_HEIGHT } else { 0.0 }
 }
 
 fn line_count(text: &str, face: Face, size: f64, width: f64) -> f64 {
