@@ -8,6 +8,7 @@ import { illegibleTexts, recordCanvasText, unseenSubjects } from "../lib/legibil
 import { stopped } from "../lib/playback.mjs";
 import { SIZES, api, start } from "../lib/synod.mjs";
 import { pick } from "../lib/tier.mjs";
+import { eventually } from "../lib/wait.mjs";
 
 const HALL = { width: 1920, height: 1080 };
 const IN_HALL = { where: "in a hall", options: "&lecture=on", size: HALL, sizesMin: { single: 24, comparison: 18 } };
@@ -26,8 +27,8 @@ before(async () => {
 });
 after(() => synod.stop());
 
-test("the course has 16 decks, among them those of the sample", () => {
-  assert.equal(FILES.size, 16);
+test("the course has 17 decks, among them those of the sample", () => {
+  assert.equal(FILES.size, 17);
   assert.deepEqual([...Object.keys(SAMPLE), ...FIRST_RUNS].filter((name) => !FILES.has(name)), []);
 });
 
@@ -47,6 +48,18 @@ for (const [name, file] of FILES) {
     });
   }
 }
+
+test("ZooKeeper's lesson leads to that on failed elections, which a link also opens by itself", async () => {
+  const title = "When a ZooKeeper election goes wrong";
+  const linked = await synod.openPage({ hash: "deck=zookeeper-elections", prepare });
+  await eventually.equal(async () => (await place(linked)).text, title);
+  await linked.done();
+
+  const page = await synod.openPage({ hash: "deck=zookeeper&slide=how-this-goes-wrong" });
+  await page.click("#open-lesson");
+  await eventually.equal(async () => (await place(page)).text, title);
+  await page.done();
+});
 
 test("the first run of a deck is legible in a hall, at its last pause point", async () => {
   const page = await synod.openPage({ hash: "lecture=on", size: HALL, prepare });

@@ -47,7 +47,7 @@ test("the gallery is short, draws a thumbnail when it comes into view, keeps it,
   assert.equal(await page.textContent(".gallery-systems [aria-pressed=true]:focus"), "ZooKeeper");
 
   await page.press("#shelf-lessons", "Enter");
-  await eventually.equal(() => page.locator(".deck-tile").count(), 16);
+  await eventually.equal(() => page.locator(".deck-tile").count(), 17);
   const firstGroup = await page.locator(".course").first().locator(".lesson-slides").evaluateAll((all) => all.map(({ id }) => id));
   assert.deepEqual(firstGroup, ["deck-consensus", "deck-raft", "deck-paxos", "deck-zookeeper"]);
   await page.getByRole("button", { name: "Slides: PBFT in" }).press("Enter");

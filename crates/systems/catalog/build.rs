@@ -7,7 +7,16 @@ use std::{env, fs, io};
 
 const DECKS: &str = "decks";
 /// The decks that need a part of the page which few others do. Their files come with that part.
-const DECKS_APART: [&str; 6] = ["challenges", "etcd", "multipaxos", "pbft", "redis", "registry"];
+const DECKS_APART: [&str; 8] = [
+    "challenges",
+    "etcd",
+    "multipaxos",
+    "pbft",
+    "redis",
+    "registry",
+    "zookeeper",
+    "zookeeper-elections",
+];
 const RETIRED: &str = "retired";
 const LESSONS: &str = "../javascript/lessons";
 

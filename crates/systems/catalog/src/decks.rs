@@ -63,6 +63,11 @@ impl BuiltIn {
         retired::IDS.iter().any(|(deck, own)| *deck == self.name && own.eq_ignore_ascii_case(id))
     }
 
+    /// The name of the system that it is about. For any other deck, this names no system.
+    pub(crate) fn system(&self) -> &'static str {
+        if self.name == "zookeeper-elections" { "zookeeper" } else { self.name }
+    }
+
     /// Whether the page has its file.
     pub fn has_loaded(&self) -> bool {
         if self.has_code { lessons::LISTING.entry().is_some() } else { !self.toml().is_empty() }
@@ -133,6 +138,8 @@ fn files_without_code(deck: &str) -> Option<&'static [DeckFile]> {
         "pbft" => files!(consensus, pbft_deck, "/deck_pbft.rs"),
         "redis" => files!(redis, redis_deck, "/deck_redis.rs"),
         "registry" => files!(registry, registry_deck, "/deck_registry.rs"),
+        "zookeeper" => files!(zookeeper, zookeeper_deck, "/deck_zookeeper.rs"),
+        "zookeeper-elections" => files!(zookeeper, elections_deck, "/deck_zookeeper-elections.rs"),
         _ => files!(controls, deck_files, "/decks.rs"),
     }
 }
@@ -181,6 +188,7 @@ pub const COURSE: &[BuiltIn] = &[
     without_code("raft-in-practice", PROTOCOLS),
     without_code("multipaxos", PROTOCOLS),
     without_code("pbft", PROTOCOLS),
+    without_code("zookeeper-elections", PRACTICE),
     without_code("etcd", PRACTICE),
     without_code("redis", PRACTICE),
     without_code("registry", PRACTICE),

@@ -16,7 +16,7 @@ const QUESTION_S: u32 = 60;
 const TASK_S: u32 = 150;
 const CARD_S: u32 = 45;
 const SLIDER_S: u32 = 45;
-/// The duration of a deck whose title states none, as the guide gives it.
+/// The duration of a deck that states none, as the guide gives it.
 const DEFAULT_MINUTES: u32 = 20;
 
 /// The time to read those captions of a slide at which it does not stop.
@@ -43,7 +43,8 @@ fn estimate_s(slide: &Slide, runs: &Runs, steps: &[SlideStep]) -> u32 {
 }
 
 fn stated_minutes(deck: &Deck) -> u32 {
-    deck.title.split(' ').find_map(|word| word.parse().ok()).unwrap_or(DEFAULT_MINUTES)
+    let minutes = |text: &str| text.split_once(" minutes")?.0.rsplit(' ').next()?.parse().ok();
+    minutes(&deck.title).or_else(|| minutes(&deck.about)).unwrap_or(DEFAULT_MINUTES)
 }
 
 /// What goes wrong in a talk with this deck.

@@ -1,5 +1,5 @@
 //! What the numbers mean in a link that names its slide by number. They are those of release
-//! `c90ad958`, which wrote such links, or of 1.3 for the decks that came later.
+//! `c90ad958`, which wrote such links, or of 1.3 or 2.0 for the decks that came later.
 //!
 //! Invariant: such a link keeps its run and its moment, however the lessons change.
 

@@ -27,9 +27,9 @@ impl Link {
             }
             LinkContent::Deck(deck) => match deck.source {
                 Ok(DeckSource::BuiltIn(built_in)) if built_in.has_code() => systems_of_lessons(),
-                // The page asks again once it has the file. Most decks need only their namesake.
+                // The page asks again once it has the file. Most decks need only their own system.
                 Ok(DeckSource::BuiltIn(built_in)) if !built_in.has_loaded() => {
-                    listings_named(&[built_in.name])
+                    listings_named(&[built_in.system()])
                 }
                 Ok(_) | Err(_) => deck.unchecked().iter().flat_map(systems_of_deck).collect(),
             },
