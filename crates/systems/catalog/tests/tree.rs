@@ -354,6 +354,17 @@ fn write_of_former_holder_and_its_refusal_are_marked() {
 }
 
 #[test]
+fn old_session_shortens_a_long_name() {
+    let mut scene = at_stop("zookeeper-elections", "old-session", 2);
+    let client = scene.actors.iter_mut().find(|actor| actor.name == "c1").unwrap();
+    client.display_name = "worker A".to_owned();
+    for (width, height) in STAGES {
+        let layout = arrange(&scene, width, height);
+        assert_eq!(tree(&layout).old_sessions[0].texts[0].text, "A", "{width}");
+    }
+}
+
+#[test]
 fn read_at_past_revision_shows_that_version() {
     assert_eq!(node(&at_stop("etcd", "revisions", 3), "mode").note, "rev 4");
     assert_eq!(node(&at_stop("etcd", "revisions", 4), "mode").note, "rev 4 · was fast at rev 2");

@@ -7,8 +7,9 @@ use scene::{Prominence, Scene, Tone, TreeChange, TreePanel, TreeShape};
 use super::frame::{ActorPosition, Frame};
 use super::label_writer::LabelWriter;
 use super::{TreeCard, TreeItem, TreeText};
+use crate::layout::name::monogram;
 use crate::layout::{Anchor, Emphasis, GaugeBar, LabelLine};
-use crate::measure::Face;
+use crate::measure::{self, Face};
 
 const NAME_SIZE: f64 = 16.0;
 
@@ -41,8 +42,10 @@ pub(super) fn lay_out(scene: &Scene, panel: &TreePanel, frame: &Frame) -> Vec<Tr
             )
         };
         let baseline = Point::new(0.0, NAME_SIZE * 0.33);
+        let width = measure::width(client, Face::Role) * NAME_SIZE / Face::Role.size();
+        let shown = if width <= position.card().width { client } else { monogram(client) };
         let name =
-            TreeText::new(client.to_owned(), baseline, Anchor::Middle, Face::Role, Tone::Plain);
+            TreeText::new(shown.to_owned(), baseline, Anchor::Middle, Face::Role, Tone::Plain);
         let mut texts = vec![TreeText { size: NAME_SIZE, ..name }];
         texts.extend(label.lines.into_iter().map(text));
         let moved = |bar: GaugeBar| GaugeBar {
