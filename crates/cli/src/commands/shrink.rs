@@ -39,8 +39,9 @@ fn shrink_with_fuzzer(run: &SavedRun, out: &mut dyn Write) -> Result<(), Failure
         let (shrunk, found) = (fuzzer?.shrink)(run, invariant);
         Some((shrunk, found?))
     });
-    let (shrunk, found) =
-        found.ok_or_else(|| Failure::Input("This run violates no invariant".to_owned()))?;
+    let (shrunk, found) = found.ok_or_else(|| {
+        Failure::Input("This run violates no invariant, or only as expected".to_owned())
+    })?;
     write_timed_summary(found.invariant, run, &shrunk, out)?;
     writeln!(out, "Violation: {}.", found.message)?;
     Ok(write_steps(&shrunk, out)?)

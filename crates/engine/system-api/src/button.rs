@@ -10,7 +10,7 @@ pub struct Button {
     pub label: &'static str,
     /// What it does.
     pub help: &'static str,
-    /// Where the simple player also offers it directly.
+    /// Where the player also offers it directly.
     pub first: Option<FirstAction>,
 }
 

@@ -126,7 +126,7 @@ fn names_are_whole_and_placed_alike() {
     }
 }
 
-/// The texts of the simple player at the playhead: the picture, the caption, the strip, the diagram
+/// The texts of the player at the playhead: the picture, the caption, the strip, the diagram
 /// and "Why?".
 fn texts(sim: &mut Sim) -> Vec<String> {
     let frame = sim.frame();

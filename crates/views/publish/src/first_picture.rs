@@ -112,6 +112,7 @@ pub fn of_deck(name: &str, deck: &Deck) -> Vec<(String, Value)> {
         } else {
             file["title"] = decks::title(slide).into();
         }
+        file["number"] = format!("{} of {}", index + 1, names.len()).into();
         file["previous"] = json!(index.checked_sub(1).map(|previous| &names[previous]));
         file["next"] = json!(names.get(index + 1));
         // A card belongs to the nearest run, as in the page.

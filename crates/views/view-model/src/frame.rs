@@ -80,7 +80,7 @@ pub struct Frame {
     pub running_lines: Vec<SourceLine>,
 }
 
-/// What the simple player and its exports show of the checker. While an author tells the run, their
+/// What the player and its exports show of the checker. While an author tells the run, their
 /// caption is the only sentence.
 impl Frame {
     /// Whether the run is untouched, and at a scripted stop or on its way to one.

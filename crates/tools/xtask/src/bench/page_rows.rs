@@ -44,7 +44,7 @@ pub(super) const ROWS: &[Row] = &[
     time("long link: the longest wait for a response", &["long-link.mjs"], "longest_ms"),
     time("restart of a Raft server after an hour with traffic", &["restart.mjs"], "restart_ms"),
     at_most("restart: a run ten times as long", &["restart.mjs"], "growth_percent", 1200.0, "%"),
-    frame("frame: the simple player", &["frames.mjs", "simple"]),
+    frame("frame: a lesson", &["frames.mjs", "simple"]),
     frame("frame: 9 nodes and 200 messages", &["frames.mjs", "ring"]),
     frame("frame: two runs", &["frames.mjs", "pair"]),
     frame("frame: service registry", &["frames.mjs", "registry"]),

@@ -1,4 +1,4 @@
-//! The figure of a slide. It looks like the simple player, which can take its place.
+//! The figure of a slide. It looks like the player, which can take its place.
 //!
 //! A figure starts at its first stop. Its steps and choices are radio buttons, so they work without a
 //! script. For a reader who only scrolls, a still of its last stop follows it. The stops in between

@@ -103,7 +103,7 @@ impl Moment {
         Self {
             pictures: json!(WINDOWS.each_ref().map(|window| player.screen(slide, window))),
             code,
-            has_slider: player.shows_slider(slide),
+            has_slider: slide.slider.is_some(),
             bug: frame.bug.map(|bug| if frame.is_bug_hidden { "" } else { bug.label }),
             violation: reported
                 .map(|report| format!("{}: {}.", violation_heading(report), report.invariant)),

@@ -1,4 +1,4 @@
-//! Divides the room of the simple player as the page does: the picture gets what the code, the slider
+//! Divides the room of the player as the page does: the picture gets what the code, the slider
 //! and the strip leave.
 
 use catalog::decks::slider::SliderRuns;
@@ -69,11 +69,6 @@ impl SlidePlayer {
         Excerpt::new(self.runs.first.program.as_ref()?, shown, &self.walk.frame().running_lines)
     }
 
-    /// Whether the slider of a slide is on screen, as it is from its last stop on.
-    pub(crate) fn shows_slider(&self, slide: &Slide) -> bool {
-        slide.slider.is_some() && !self.walk.first.stops().has_next()
-    }
-
     /// The images at the playhead of this slide.
     pub(crate) fn screen(&mut self, slide: &Slide, window: &Window) -> Screen {
         let (width, mut height) = window.room;
@@ -86,7 +81,7 @@ impl SlidePlayer {
             let (line, empty, least) = window.code_heights;
             height -= least.max(empty + to_f64(lines) * line);
         }
-        if self.shows_slider(slide) {
+        if slide.slider.is_some() {
             height -= window.slider_height;
         }
         let mut strip_image = None;

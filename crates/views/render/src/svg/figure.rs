@@ -126,7 +126,7 @@ fn room_beside(scene: &Scene, log: &LogPanel, planned: Option<&[Panel]>) -> Opti
     }
 }
 
-/// How much the simple player enlarges short logs in a wide window: see `web/style/simple.css`.
+/// How much the player enlarges short logs in a wide window: see `web/style/player.css`.
 fn log_zoom(log: &LogPanel, room: u16, width: f64) -> f64 {
     match room {
         _ if width < 900.0 || 5 < log.rows.len() => 1.0,

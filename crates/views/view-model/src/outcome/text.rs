@@ -103,7 +103,7 @@ impl Outcome {
     }
 
     /// `beside` are the other findings of the same step, and `previous` is that of the stop before.
-    /// All of them are in the headline, because the simple player shows nothing else.
+    /// All of them are in the headline, because the player shows nothing else.
     fn stop_caption<'a>(
         &self,
         finding: &Finding,
