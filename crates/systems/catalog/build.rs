@@ -88,29 +88,44 @@ fn entry(name: &str, text: &str) -> String {
     format!("DeckFile {{ name: {name:?}, text: {text:?} }},\n")
 }
 
-/// A deck with what the gallery lists and searches. A slide with a run becomes a card with its title.
+/// A deck with what the gallery lists and searches. A slide with a run becomes a card with its title
+/// and description, whose notes are the run's questions and captions.
 fn outline(deck: &str) -> String {
     const HEADER: &str = "\n[[slide]]\n";
     let mut blocks = deck.split(HEADER);
     let mut kept = blocks.next().unwrap_or_default().to_owned();
     for slide in blocks {
         kept += HEADER;
-        let has_exercise = slide.contains("\nexercise = ");
-        let keys = if has_exercise {
-            &["id", "title", "subtitle", "exercise"][..]
-        } else {
-            &["id", "title"]
-        };
-        for key in keys {
-            let own = slide.lines().find(|line| line.split(" = ").next() == Some(key));
-            kept.extend(own.into_iter().flat_map(|line| [line, "\n"]));
+        let value =
+            |key: &str| slide.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix(" = "));
+        let subtitle = value("subtitle").or_else(|| value("about"));
+        for (key, value) in [
+            ("id", value("id")),
+            ("title", value("title")),
+            ("subtitle", subtitle),
+            ("exercise", value("exercise")),
+        ] {
+            if let Some(value) = value {
+                kept.extend([key, " = ", value, "\n"]);
+            }
         }
+        kept.extend(["notes = \"", &questions_and_captions(slide), "\"\n"]);
         if let Some((_, rest)) = slide.split_once("\npoints = [") {
             let (points, _) = rest.split_once("]\n").expect("the list ends");
             kept.extend(["points = [", points, "]\n"]);
         }
     }
     kept
+}
+
+/// The first questions and captions in the text of a slide, on one line.
+fn questions_and_captions(slide: &str) -> String {
+    // Each has up to 200 characters, and notes have up to 2,000.
+    const TEXTS_MAX: usize = 9;
+    let starts = ["ask = \"", "say = \""].into_iter().flat_map(|key| slide.split(key).skip(1));
+    let texts: Vec<&str> =
+        starts.filter_map(|rest| rest.split('"').next()).take(TEXTS_MAX).collect();
+    texts.join(" ")
 }
 
 /// The file of a deck. The built-in decks write their prose between triple quotes, from a new line on.

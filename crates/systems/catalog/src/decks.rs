@@ -79,8 +79,8 @@ impl BuiltIn {
         deck.unwrap_or_else(|error| panic!("deck {}: {error}", self.name))
     }
 
-    /// The ids, titles and points of its slides, and the card of its exercise. A deck with code has
-    /// those as soon as the workbench has loaded, but no runs.
+    /// The ids and texts of its slides, and the card of its exercise. A deck with code has those as
+    /// soon as the workbench has loaded, but no runs: their questions and captions are in the notes.
     pub fn outline(&self) -> Deck {
         let text = if self.has_code { self.text_in(outline_files()) } else { self.toml() };
         deck::read(text).unwrap_or_else(|error| panic!("deck {}: {error}", self.name))

@@ -151,7 +151,7 @@ fn outlines_list_what_their_decks_have() {
         let slide = |slide: &deck::Slide| {
             let points =
                 if let Content::Card(card) = &slide.content { &card.points[..] } else { &[] };
-            (decks::title(slide), points.to_vec())
+            (decks::heading(slide), points.to_vec())
         };
         let slides: Vec<_> = deck.slides.iter().map(slide).collect();
         (deck.ids(), slides, deck.title, deck.about)
