@@ -65,7 +65,7 @@ test("the search covers all systems, ignores case and hyphens, and suggests some
   const page = await openGallery();
   await page.locator(".gallery-section").last().scrollIntoViewIfNeeded();
   await page.fill("#gallery-filter", "fencing token");
-  await eventually.match(() => page.locator(".card-eyebrow").first().textContent(), /^Redis|^ZooKeeper/);
+  await eventually.match(() => page.locator(".card-eyebrow").first().textContent(), /Redis|ZooKeeper/);
   await eventually.equal(() => page.locator(".dialog-body").evaluate((body) => body.scrollTop), 0);
   const found = await titles(page);
   await page.fill("#gallery-filter", "fencing giraffe");
@@ -88,17 +88,18 @@ test("the search covers every kind of result, the arrows lead through them, and 
   const page = await synod.openPage();
   await page.keyboard.press("g");
   await page.fill("#gallery-filter", "paxos");
-  const headings = async () => (await page.locator(".gallery-heading").allTextContents()).sort();
-  await eventually.deepEqual(headings, ["Exercises", "Glossary", "Lessons", "Playgrounds", "Scenarios"]);
+  await eventually.deepEqual(() => page.locator(".gallery-heading").allTextContents(), ["Best matches", "Glossary"]);
+  const kinds = (await page.locator(".card-eyebrow").allTextContents()).map((kind) => kind.split(" · ")[0]);
+  assert.deepEqual([...new Set(kinds)].sort(), ["Challenge", "Exercise", "Experiment", "Lesson", "Playground", "Scenario", "Slide"]);
   await page.fill("#gallery-filter", "");
   await page.waitForSelector(".results", { state: "detached" });
   const focusAfter = async (key) => {
     await page.keyboard.press(key);
-    return page.evaluate(() => document.activeElement.id);
+    return page.evaluate(() => document.activeElement.id || document.activeElement.textContent);
   };
   await page.fill("#gallery-filter", "2pc");
   await page.waitForSelector(".results");
-  const results = await page.locator(".lesson-slides, .exercise-tile").evaluateAll((all) => all.map((it) => it.id));
+  const results = await page.locator(".gallery-card").allTextContents();
   assert.deepEqual([await focusAfter("ArrowDown"), await focusAfter("ArrowDown")], results.slice(0, 2));
   assert.deepEqual([await focusAfter("ArrowUp"), await focusAfter("ArrowUp")], [results[0], "gallery-filter"]);
   // Enter can come before the results of the last letters are drawn.
@@ -109,6 +110,25 @@ test("the search covers every kind of result, the arrows lead through them, and 
   assert.match(await page.getAttribute(".bar-progress", "aria-label"), /^Stop 1 of \d+$/, "it opens on its first caption");
   await page.done();
 });
+
+for (const [query, selector, text] of [
+  ["can these logs occur", "dialog", /Start from these logs/],
+  ["set acceptors", "dialog", /Start from these acceptors/],
+  ["paxos whiteboard", "#mode-whiteboard[aria-pressed=true]", /Whiteboard/],
+  ["can s4 depose a healthy leader", "body", /Time out the follower s4/],
+  ["vote early, vote often", "body", /Elect two leaders in the same term/],
+  ["shopping cart tombstones", "body", /A shopping cart with tombstones/],
+]) {
+  test(`the first result for “${query}” opens directly from the home page`, async () => {
+    const page = await synod.openPage({ home: true });
+    await page.click("#do-lessons");
+    await page.fill("#gallery-filter", query);
+    await page.locator(".gallery-card").first().click();
+    await page.waitForSelector(".gallery", { state: "detached" });
+    await eventually.match(() => page.textContent(selector), text);
+    await page.done();
+  });
+}
 
 test("a lesson offers its article, and the rest of its row opens its slides", async () => {
   const page = await synod.openPage();

@@ -31,7 +31,7 @@ impl Workspace {
     }
 
     /// Opens this run as a playground. The error is a message for the user.
-    pub(super) fn enter_playground(
+    pub(crate) fn enter_playground(
         &mut self,
         saved: SavedRun,
         fx: &mut Effects,

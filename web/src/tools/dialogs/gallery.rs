@@ -1,5 +1,5 @@
-//! The gallery: the lessons, the scenarios and the exercises, and one search over all of them and
-//! the glossary.
+//! The gallery: the lessons, the scenarios and the exercises, and one search over all of them,
+//! the playgrounds and the glossary.
 
 mod challenges;
 mod exercises;
@@ -72,7 +72,7 @@ pub(super) struct GalleryProps {
 
 impl GalleryProps {
     /// `None` for a blank query. The index reads every slide, so only a search builds it.
-    fn search(&self, index: &OnceCell<Index>, query: &str) -> Option<Results> {
+    fn search<'a>(&self, index: &'a OnceCell<Index>, query: &str) -> Option<Results<'a>> {
         let query = query.trim();
         if query.is_empty() {
             return None;
@@ -91,7 +91,7 @@ pub(super) fn Gallery(props: &GalleryProps) -> Html {
     use_effect_with((*shelf, props.query.clone()), |_| document::scroll_to_top(&[BODY_ID]));
     let index = use_memo(exercises.clone(), |_| OnceCell::new());
     let results = props.search(&index, &props.query);
-    let onsubmit = open_best_on_submit(props, index);
+    let onsubmit = open_best_on_submit(props, Rc::clone(&index));
     let current = results.is_none().then_some(*shelf);
     let body = match (&results, shelf) {
         (Some(results), _) => results::view(results, props),
@@ -122,7 +122,7 @@ pub(super) fn Gallery(props: &GalleryProps) -> Html {
                     autocomplete="off"
                     {autofocus}
                     aria-label="Search lessons, scenarios, exercises and the glossary"
-                    placeholder="Search: split brain, locks, Byzantine…"
+                    placeholder="Search a topic, or ask a question"
                     value={props.query.clone()}
                     {oninput}
                 />

@@ -2,6 +2,7 @@
 
 use catalog::decks::Runs;
 use render::svg::Theme;
+use run_format::Arrangement;
 use run_format::deck::Deck;
 use yew::{Callback, Html};
 
@@ -246,6 +247,8 @@ impl Dialogs {
             },
             ToolIntent::StartFrom(rows) => workspace.start_from(&rows, fx),
             ToolIntent::StartOnWhiteboard(rows) => workspace.start_on_whiteboard_from(&rows, fx),
+            ToolIntent::OpenGivenState(system) => open_given_state(system, workspace, fx),
+            ToolIntent::OpenWhiteboard(system) => open_whiteboard(system, workspace, fx),
             ToolIntent::AskAboutState(text) => self.open = Some(Dialog::GivenState(Some(text))),
             ToolIntent::ShowHow(scenario) => {
                 let view = system_api::ThumbnailView::Cluster;
@@ -279,6 +282,27 @@ impl Dialogs {
             }
             ToolIntent::EditPause(edit) => self.pause.edit(edit),
             ToolIntent::AddPause => self.add_pause(workspace, fx),
+        }
+    }
+}
+
+fn open_given_state(system: &str, workspace: &mut Workspace, fx: &mut Effects) {
+    let opened = workspace.open_playground(system, fx);
+    if fx.report(opened).is_some() {
+        workspace.session.pause(fx);
+        // The gallery closes first.
+        fx.push(Effect::SendLater(100, Intent::of(DialogAction::GivenState)));
+    }
+}
+
+fn open_whiteboard(system: &str, workspace: &mut Workspace, fx: &mut Effects) {
+    let start = catalog::playground::start_on_whiteboard(system);
+    let opened = start.and_then(|run| workspace.enter_playground(run, fx));
+    if fx.report(opened).is_some() {
+        workspace.session.pause(fx);
+        // The list of moves takes the room of a second view.
+        if workspace.arrangement() == Arrangement::Both {
+            workspace.arrange(Arrangement::Cluster);
         }
     }
 }

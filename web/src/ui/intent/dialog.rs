@@ -86,6 +86,10 @@ pub(crate) enum ToolIntent {
     StartFrom(Vec<String>),
     /// The same, on the whiteboard.
     StartOnWhiteboard(Vec<String>),
+    /// Opens the playground of the system with this name, and there the dialog of given states.
+    OpenGivenState(&'static str),
+    /// Opens the empty whiteboard of the system with this name.
+    OpenWhiteboard(&'static str),
     /// Opens the dialog of given states with this text.
     AskAboutState(String),
     /// Opens the scenario that leads to a given state, or from there to the fate of an entry.

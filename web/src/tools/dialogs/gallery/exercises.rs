@@ -12,20 +12,13 @@ pub(super) fn shelf(exercises: &[ExerciseSummary], intent: &Callback<Intent>) ->
             <p class="gallery-lead">
                 { "Write a server in JavaScript. Synod runs a cluster of it, and tests it with crashes and lost messages." }
             </p>
-            { list(exercises.iter(), intent) }
+            <ul class="exercise-list">{ for exercises.iter().map(|it| item(it, intent)) }</ul>
             <div class="button-row">
                 <span class="hint">{ "Has your teacher given you an exercise?" }</span>
                 { button(PageAction::OpenFile, "", intent) }
             </div>
         </>
     }
-}
-
-pub(super) fn list<'a>(
-    exercises: impl Iterator<Item = &'a ExerciseSummary>,
-    intent: &Callback<Intent>,
-) -> Html {
-    html! { <ul class="exercise-list">{ for exercises.map(|it| item(it, intent)) }</ul> }
 }
 
 fn item(exercise: &ExerciseSummary, intent: &Callback<Intent>) -> Html {

@@ -15,7 +15,7 @@ use crate::ui::intent::{DeckIntent, Intent};
 
 /// A deck of the course.
 pub(crate) struct Lesson {
-    name: &'static str,
+    pub(super) name: &'static str,
     group: &'static str,
     pub(super) deck: Deck,
     progress: Progress,
@@ -68,7 +68,7 @@ pub(super) fn course(lessons: &[Lesson], intent: &Callback<Intent>) -> Html {
 }
 
 /// The lessons with these indices. `next` is the one to recommend.
-pub(super) fn list(
+fn list(
     lessons: &[Lesson],
     indices: impl Iterator<Item = usize>,
     next: Option<usize>,

@@ -1,24 +1,25 @@
-//! The results of a search in the gallery, by kind, or suggestions if there are none.
+//! The results of a search in the gallery, best first, or suggestions if there are none.
 
-use catalog::{LISTINGS, glossary};
+use catalog::{glossary, playground};
 use yew::{Callback, Html, html};
 
-use super::index::{Group, Kind, Results, SUGGESTIONS};
-use super::scenarios::Overline;
-use super::{GalleryProps, SEARCH_FIELD, exercises, lessons, scenarios};
+use super::index::{Entry, Results, SUGGESTIONS, Target};
+use super::{GalleryProps, SEARCH_FIELD, scenarios};
 use crate::ports::document;
 use crate::tools::dialogs::glossary::definition;
-use crate::ui::intent::{DialogAction, DialogIntent, Intent, ToolIntent, WorkbenchIntent};
-use crate::ui::widgets::{on_action, playground_link};
+use crate::ui::intent::{
+    DeckIntent, DialogAction, DialogIntent, Intent, RunIntent, ToolIntent, WorkbenchIntent,
+};
 
-const NAMES_HINT: &str =
-    "Call a server “Frankfurt”, and cut it off. Every playground has this under Cluster.";
+/// How many cards, and how many terms of the glossary, are shown before "more".
+const CARDS_SHOWN: usize = 8;
+const TERMS_SHOWN: usize = 3;
 
-pub(super) fn view(results: &Results, props: &GalleryProps) -> Html {
+pub(super) fn view(results: &Results<'_>, props: &GalleryProps) -> Html {
     let query = props.query.trim();
     html! {
         <>
-            if results.groups.is_empty() {
+            if results.entries.is_empty() && results.terms.is_empty() {
                 <p class="gallery-empty">
                     { format!("Nothing matches “{query}”. Try one of these:") }
                 </p>
@@ -28,28 +29,39 @@ pub(super) fn view(results: &Results, props: &GalleryProps) -> Html {
                     { format!("Nothing matches “{query}”. These match “{similar}”.") }
                 </p>
             }
-            <div>{ for results.groups.iter().map(|it| group(it, props)) }</div>
+            <div>
+                { section("Best matches", &results.entries, CARDS_SHOWN, &|some| cards(some, props)) }
+                { section("Glossary", &results.terms, TERMS_SHOWN, &definitions) }
+            </div>
         </>
     }
 }
 
 /// Opens the best result. A term of the glossary is on screen already.
-pub(super) fn open_best(results: &Results, props: &GalleryProps) -> Option<Intent> {
-    let Group { kind, indices } = results.groups.first()?;
-    let index = *indices.first()?;
-    match kind {
-        Kind::Lesson => Some(props.lessons[index].open()),
-        Kind::Scenario => Some(Intent::Tool(ToolIntent::Scenario(index))),
-        Kind::Exercise => Some(WorkbenchIntent::Open(props.exercises[index].id.clone()).into()),
-        Kind::Playground => Some(Intent::open_playground(LISTINGS[index].name)),
-        Kind::Names => Some(Intent::of(DialogAction::Rename)),
-        Kind::Term => None,
+pub(super) fn open_best(results: &Results<'_>, props: &GalleryProps) -> Option<Intent> {
+    Some(open(results.entries.first()?, props))
+}
+
+fn open(entry: &Entry, props: &GalleryProps) -> Intent {
+    match entry.target {
+        Target::Lesson(index) => props.lessons[index].open(),
+        Target::Slide { deck, index } => Intent::Deck(DeckIntent::Resume(deck, index)),
+        Target::Scenario(index) => Intent::Tool(ToolIntent::Scenario(index)),
+        Target::Exercise(index) => WorkbenchIntent::Open(props.exercises[index].id.clone()).into(),
+        Target::Playground(system) => Intent::open_playground(system),
+        Target::Experiment { system, id } => {
+            Intent::Run(RunIntent::Open(format!("{}&try={id}", playground::link(system))))
+        }
+        Target::GivenState(system) => Intent::Tool(ToolIntent::OpenGivenState(system)),
+        Target::Whiteboard(system) => Intent::Tool(ToolIntent::OpenWhiteboard(system)),
+        Target::Names => Intent::of(DialogAction::Rename),
+        Target::Term(_) => Intent::Dialog(DialogIntent::LookUp(entry.title.clone())),
     }
 }
 
 /// What a screen reader says after each change of the query.
-pub(super) fn count_label(results: &Results) -> String {
-    let count: usize = results.groups.iter().map(|it| it.indices.len()).sum();
+pub(super) fn count_label(results: &Results<'_>) -> String {
+    let count = results.entries.len() + results.terms.len();
     let label = if count == 1 { "1 result".to_owned() } else { format!("{count} results") };
     match &results.similar_query {
         Some(similar) => format!("{label} for “{similar}”"),
@@ -71,56 +83,58 @@ fn suggestions(intent: &Callback<Intent>) -> Html {
     }
 }
 
-/// The best results of a kind. The others are collapsed, so that the next kind stays in reach.
-fn group(Group { kind, indices }: &Group, props: &GalleryProps) -> Html {
-    let (heading, shown) = match kind {
-        Kind::Lesson => ("Lessons", 3),
-        Kind::Scenario => ("Scenarios", 4),
-        Kind::Exercise => ("Exercises", 3),
-        Kind::Playground => ("Playgrounds", LISTINGS.len()),
-        Kind::Names => ("Data centres and regions", 1),
-        Kind::Term => ("Glossary", 3),
-    };
-    let (best, others) = indices.split_at(indices.len().min(shown));
+/// The best of these results. The others are collapsed, so that the next section stays in reach.
+fn section(
+    heading: &'static str,
+    entries: &[&Entry],
+    shown: usize,
+    list: &dyn Fn(&[&Entry]) -> Html,
+) -> Html {
+    let (best, others) = entries.split_at(entries.len().min(shown));
     html! {
-        <section key={heading} class="results" aria-label={heading}>
-            <h3 class="gallery-heading">{ heading }</h3>
-            { list(*kind, best, props) }
-            if !others.is_empty() {
-                <details class="gallery-section">
-                    <summary>{ format!("{} more", others.len()) }</summary>
-                    { list(*kind, others, props) }
-                </details>
-            }
-        </section>
+        if !best.is_empty() {
+            <section class="results" aria-label={heading}>
+                <h3 class="gallery-heading">{ heading }</h3>
+                { list(best) }
+                if !others.is_empty() {
+                    <details class="gallery-section">
+                        <summary>{ format!("{} more", others.len()) }</summary>
+                        { list(others) }
+                    </details>
+                }
+            </section>
+        }
     }
 }
 
-fn list(kind: Kind, indices: &[usize], props: &GalleryProps) -> Html {
-    let intent = &props.intent;
-    let indices = indices.iter().copied();
-    match kind {
-        Kind::Lesson => lessons::list(&props.lessons, indices, None, intent),
-        Kind::Scenario => scenarios::grid(&props.cards, indices, Overline::System, intent),
-        Kind::Exercise => exercises::list(indices.map(|it| &props.exercises[it]), intent),
-        Kind::Playground => {
-            let systems = indices.map(|index| &LISTINGS[index]);
-            let links =
-                systems.map(|system| playground_link(system.name, system.title, "button", intent));
-            html! { <div class="button-row">{ for links }</div> }
-        }
-        Kind::Names => {
-            let onclick = on_action(DialogAction::Rename, intent);
-            html! {
-                <div class="button-row">
-                    <button type="button" class="button" {onclick}>{ "Name the nodes…" }</button>
-                    <p>{ NAMES_HINT }</p>
-                </div>
-            }
-        }
-        Kind::Term => {
-            let entries = glossary::entries();
-            html! { <dl class="words-list">{ for indices.map(|it| definition(&entries[it])) }</dl> }
-        }
+fn cards(entries: &[&Entry], props: &GalleryProps) -> Html {
+    html! { <ul class="cards">{ for entries.iter().map(|entry| card(entry, props)) }</ul> }
+}
+
+fn card(entry: &Entry, props: &GalleryProps) -> Html {
+    let Entry { target, kind, title, about } = entry;
+    if let Target::Scenario(index) = *target {
+        return scenarios::card(&props.cards, index, Some(kind.clone()), &props.intent);
     }
+    let open = open(entry, props);
+    html! {
+        <li key={format!("{target:?}")}>
+            <button type="button" class="gallery-card" onclick={props.intent.reform(move |_| open.clone())}>
+                <span class="card-text">
+                    <span class="card-eyebrow">{ kind.clone() }</span>
+                    <b>{ title.clone() }</b>
+                    <span class="card-about">{ about.clone() }</span>
+                </span>
+            </button>
+        </li>
+    }
+}
+
+fn definitions(entries: &[&Entry]) -> Html {
+    let terms = glossary::entries();
+    let of_entry = |entry: &&Entry| {
+        let Target::Term(index) = entry.target else { return None };
+        Some(definition(&terms[index]))
+    };
+    html! { <dl class="words-list">{ for entries.iter().filter_map(of_entry) }</dl> }
 }

@@ -13,14 +13,6 @@ use crate::ui::widgets::{button, open_link_on_submit};
 /// The id of the field for a link.
 const LINK_FIELD: &str = "dialog-link";
 
-/// The small line above the title of a card.
-#[derive(Clone, Copy)]
-pub(super) enum Overline {
-    None,
-    /// The system, where cards of several systems are mixed.
-    System,
-}
-
 #[derive(Properties, PartialEq)]
 pub(super) struct ScenariosProps {
     pub(super) cards: ByAddress<Vec<Card>>,
@@ -75,37 +67,26 @@ fn of_tab(cards: &ByAddress<Vec<Card>>, tab: &str, intent: &Callback<Intent>) ->
                     { " " }
                     <span class="hint">{ count_label(section.len()) }</span>
                 </summary>
-                { grid(cards, section.clone(), Overline::None, intent) }
+                { grid(cards, section.clone(), intent) }
             </details>
         }
     };
     html! {
         <>
             <h3 class="gallery-heading">{ first(current).heading() }</h3>
-            { grid(cards, current.clone(), Overline::None, intent) }
+            { grid(cards, current.clone(), intent) }
             <div class="gallery-sections">{ for others.iter().map(collapsed) }</div>
         </>
     }
 }
 
 /// The cards with these indices.
-pub(super) fn grid(
-    cards: &ByAddress<Vec<Card>>,
-    indices: impl Iterator<Item = usize>,
-    overline: Overline,
-    intent: &Callback<Intent>,
-) -> Html {
-    let item = |index: usize| {
-        let overline = match overline {
-            Overline::None => None,
-            Overline::System => Some(cards[index].scenario.heading()),
-        };
-        card(cards, index, overline, intent)
-    };
-    html! { <ul class="cards">{ for indices.map(item) }</ul> }
+fn grid(cards: &ByAddress<Vec<Card>>, indices: Range<usize>, intent: &Callback<Intent>) -> Html {
+    html! { <ul class="cards">{ for indices.map(|index| card(cards, index, None, intent)) }</ul> }
 }
 
-fn card(
+/// `overline` is the small line above the title.
+pub(super) fn card(
     cards: &ByAddress<Vec<Card>>,
     index: usize,
     overline: Option<String>,

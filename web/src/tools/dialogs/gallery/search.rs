@@ -1,13 +1,12 @@
-//! A small full-text search: ranks documents for a query, and finds a similar query for one that
-//! matches nothing.
+//! A small full-text search: ranks documents for a query, and corrects a query that has a typo.
 //!
-//! A document matches if it has every word of the query: as the start of a word, in another
-//! inflection, or as a synonym. Case, hyphens and words such as "the" do not count.
+//! The ranking is BM25F (Robertson and Zaragoza 2009): a word counts for more if few documents have
+//! it, if it is in the title, and if the text around it is short. It also matches in another
+//! inflection, or as a synonym. Case, hyphens and words such as "why" do not count.
 
 mod words;
 
-use std::cmp::Reverse;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound;
 use std::sync::LazyLock;
 
@@ -17,140 +16,185 @@ use self::words::{index_words, query_words, stem};
 
 /// One rule on each line: the phrases that people type, `=`, and the page's own phrases for them.
 const SYNONYMS: &str = include_str!("search/synonyms.txt");
-/// What a word counts for in the title, the summary and the details.
-const FIELD_WEIGHTS: [u32; 3] = [5, 2, 1];
-/// How much more a word counts than its synonym.
-const LITERAL_FACTOR: u32 = 2;
-
-/// Compares a word of a document with one of a query.
-type Matches = fn(&str, &str) -> bool;
+/// For the title, the summary and the details: what a word counts for, and the usual number of words.
+const FIELDS: [(f32, f32); 3] = [(5.0, 4.0), (2.0, 16.0), (0.7, 80.0)];
+/// How much a long field dilutes its words, from 0 to 1: BM25's `b`.
+const DILUTION: f32 = 0.6;
+/// The frequency at which a word has half of its highest score: BM25's `k1`.
+const SATURATION: f32 = 1.5;
+/// What a synonym counts for, compared with the word itself.
+const SYNONYM_FACTOR: f32 = 0.8;
+/// The share of the first result's score that the others need.
+const SCORE_SHARE_MIN: f32 = 0.3;
+/// A longer query is a sentence, in which an unknown word is usually no typo.
+const CORRECTED_WORDS_MAX: usize = 3;
 
 /// A text to search in.
 pub(super) struct Document {
-    /// The words that a query for exactly its title has.
-    title: Vec<String>,
-    /// The words of its title, summary and details.
-    fields: [BTreeSet<String>; 3],
+    /// The words of the query for which it comes first.
+    name: Vec<String>,
+    /// The words of its title and summary.
+    heading: BTreeSet<String>,
+    /// How often it has each word, weighted by the field.
+    frequencies: BTreeMap<String, f32>,
 }
 
 impl Document {
     pub(super) fn new(title: &str, summary: &str, details: &str) -> Self {
-        Self { title: query_words(title), fields: [title, summary, details].map(index_words) }
+        let fields = [title, summary, details].map(index_words);
+        let heading = fields[..2].iter().flatten().cloned().collect();
+        let mut frequencies = BTreeMap::<String, f32>::new();
+        for (words, (weight, usual_length)) in fields.into_iter().zip(FIELDS) {
+            let dilution = 1.0 - DILUTION + DILUTION * float(words.len()) / usual_length;
+            for word in words {
+                *frequencies.entry(word).or_default() += weight / dilution;
+            }
+        }
+        Self { name: query_words(title), heading, frequencies }
     }
 
-    /// The weight of the best field that has a match for a word.
-    fn weight(&self, wanted: &str, matches: Matches) -> Option<u32> {
-        // Every match begins with the stem.
-        let stem = stem(wanted);
-        let has_match = |words: &BTreeSet<String>| {
-            let following = words.range::<str, _>((Bound::Included(stem), Bound::Unbounded));
-            following.take_while(|it| it.starts_with(stem)).any(|it| matches(it, wanted))
-        };
-        let field = self.fields.iter().position(has_match)?;
-        Some(FIELD_WEIGHTS[field])
+    /// Makes it the first result for this name, in place of its title.
+    pub(super) fn known_as(self, name: &str) -> Self {
+        Self { name: query_words(name), ..self }
     }
 
-    /// The lowest weight among the words of a phrase, if it has them all.
-    fn phrase_weight(&self, phrase: &[String], matches: Matches) -> Option<u32> {
-        phrase.iter().map(|wanted| self.weight(wanted, matches)).min()?
+    /// Its words that begin with a prefix, and their frequencies.
+    fn completions(&self, prefix: &str) -> impl Iterator<Item = (&String, &f32)> {
+        let following =
+            self.frequencies.range::<str, _>((Bound::Included(prefix), Bound::Unbounded));
+        following.take_while(move |(word, _)| word.starts_with(prefix))
     }
 
-    fn score(&self, term: &Term) -> Option<u32> {
-        let literal = self.phrase_weight(&term.words, completes).map(|it| it * LITERAL_FACTOR);
-        let synonyms = term.synonyms.iter().filter_map(|it| self.phrase_weight(it, is_same_word));
-        synonyms.chain(literal).max()
+    /// How often it has a word, in any inflection.
+    fn frequency(&self, wanted: &str) -> f32 {
+        let forms = self.completions(stem(wanted)).filter(|(word, _)| is_same_word(word, wanted));
+        forms.map(|(_, frequency)| frequency).sum()
     }
+
+    /// How often it has one of these phrases. A phrase is as frequent as its rarest word.
+    fn phrase_frequency(&self, phrases: &[Vec<String>]) -> f32 {
+        let of_phrase =
+            |words: &Vec<String>| words.iter().map(|word| self.frequency(word)).reduce(f32::min);
+        phrases.iter().filter_map(of_phrase).fold(0.0, f32::max)
+    }
+}
+
+fn float(count: usize) -> f32 {
+    u16::try_from(count).unwrap_or(u16::MAX).into()
 }
 
 fn is_same_word(a: &str, b: &str) -> bool {
     stem(a) == stem(b)
 }
 
-/// Whether a word is the one that the reader has typed, or is still typing.
-fn completes(word: &str, typed: &str) -> bool {
-    word.starts_with(typed) || is_same_word(word, typed)
-}
-
-/// A word of a query, or several words that have a synonym together.
-struct Term {
-    words: Vec<String>,
+/// A phrase that people type, and the page's own phrases for it.
+struct Rule {
+    typed: Vec<String>,
     synonyms: Vec<Vec<String>>,
 }
 
-/// The phrases that have synonyms.
-static THESAURUS: LazyLock<Vec<Term>> = LazyLock::new(|| {
-    let mut terms = Vec::new();
+impl Rule {
+    /// Whether a query has its phrase around the word at this position.
+    fn covers(&self, words: &[String], position: usize) -> bool {
+        let length = self.typed.len();
+        words.windows(length).enumerate().any(|(start, phrase)| {
+            (start..start + length).contains(&position)
+                && phrase.iter().zip(&self.typed).all(|(a, b)| is_same_word(a, b))
+        })
+    }
+}
+
+static THESAURUS: LazyLock<Vec<Rule>> = LazyLock::new(|| {
+    let mut rules = Vec::new();
     for (typed, own) in SYNONYMS.lines().filter_map(|line| line.split_once('=')) {
         let synonyms: Vec<Vec<String>> = own.split(',').map(query_words).collect();
-        let term = |phrase| Term { words: query_words(phrase), synonyms: synonyms.clone() };
-        terms.extend(typed.split(',').map(term));
+        let rule = |phrase| Rule { typed: query_words(phrase), synonyms: synonyms.clone() };
+        rules.extend(typed.split(',').map(rule));
     }
-    terms
+    rules
 });
 
-/// Groups the words of a query into terms, preferring the longest phrase.
-fn terms(mut words: &[String]) -> Vec<Term> {
-    let mut terms = Vec::new();
-    while !words.is_empty() {
-        let comes_next = |known: &&Term| {
-            known.words.len() <= words.len()
-                && known.words.iter().zip(words).all(|(a, b)| is_same_word(a, b))
-        };
-        let known = THESAURUS.iter().filter(comes_next).max_by_key(|it| it.words.len());
-        let (phrase, rest) = words.split_at(known.map_or(1, |it| it.words.len()));
-        let synonyms = known.map(|it| it.synonyms.clone()).unwrap_or_default();
-        terms.push(Term { words: phrase.to_vec(), synonyms });
-        words = rest;
+/// The score of each document for one term, given how often a document has it.
+fn bm25(documents: &[Document], frequency: &dyn Fn(&Document) -> f32) -> Vec<f32> {
+    let frequencies: Vec<f32> = documents.iter().map(frequency).collect();
+    let matching = float(count_matches(&frequencies));
+    let rarity = ((float(documents.len()) + 1.0) / (matching + 0.5)).ln();
+    frequencies.iter().map(|frequency| rarity * frequency / (frequency + SATURATION)).collect()
+}
+
+fn count_matches(scores: &[f32]) -> usize {
+    scores.iter().filter(|score| 0.0 < **score).count()
+}
+
+/// The score of each document for the word at this position of a query.
+fn word_scores(documents: &[Document], words: &[String], position: usize) -> Vec<f32> {
+    let word = &words[position];
+    let mut scores = bm25(documents, &|document| document.frequency(word));
+    for rule in THESAURUS.iter().filter(|rule| rule.covers(words, position)) {
+        let of_synonyms = bm25(documents, &|document| document.phrase_frequency(&rule.synonyms));
+        for (score, of_synonym) in scores.iter_mut().zip(of_synonyms) {
+            *score = score.max(of_synonym * SYNONYM_FACTOR);
+        }
     }
-    terms
+    if count_matches(&scores) == 0 {
+        // The reader may still be typing it.
+        return bm25(documents, &|document| document.completions(word).map(|(_, own)| own).sum());
+    }
+    scores
 }
 
 /// The indices of the documents that match a query, best first. Equal ones keep their order.
 pub(super) fn rank(documents: &[Document], query: &str) -> Vec<usize> {
-    rank_words(documents, &query_words(query))
-}
-
-fn rank_words(documents: &[Document], words: &[String]) -> Vec<usize> {
-    if words.is_empty() {
-        return Vec::new();
-    }
-    let terms = terms(words);
-    let scored = |(index, document): (usize, &Document)| {
-        let score = terms.iter().map(|term| document.score(term)).sum::<Option<u32>>()?;
-        Some((index, (document.title == words, score)))
-    };
-    let mut matches: Vec<_> = documents.iter().enumerate().filter_map(scored).collect();
-    matches.order_by_key(|(_, score)| Reverse(*score));
-    matches.into_iter().map(|(index, _)| index).collect()
-}
-
-/// A query like this one that matches something: with its typos corrected, and without the words
-/// that leave no result.
-pub(super) fn similar_query(documents: &[Document], query: &str) -> Option<String> {
-    let has_match = |words: &[String]| !rank_words(documents, words).is_empty();
-    let mut kept: Vec<String> = Vec::new();
-    for word in query_words(query) {
-        let is_known = has_match(std::slice::from_ref(&word));
-        let Some(word) = (if is_known { Some(word) } else { correction(documents, &word) }) else {
-            continue;
-        };
-        kept.push(word);
-        if !has_match(&kept) {
-            kept.pop();
+    let words = query_words(query);
+    let by_word: Vec<Vec<f32>> =
+        (0..words.len()).map(|position| word_scores(documents, &words, position)).collect();
+    let is_system = |word: &&String| catalog::LISTINGS.iter().any(|system| system.name == *word);
+    let systems: Vec<&String> = words.iter().filter(is_system).collect();
+    let mut matches = Vec::new();
+    for (index, document) in documents.iter().enumerate() {
+        let scores: Vec<f32> = by_word.iter().map(|scores| scores[index]).collect();
+        // Several words of a question say more than one rare word.
+        let score = scores.iter().sum::<f32>() * float(count_matches(&scores)).sqrt();
+        if 0.0 < score {
+            // Whatever its score, the document with this name leads, and then those of a named system.
+            let has_system = systems.iter().any(|system| document.heading.contains(*system));
+            matches.push((index, (document.name == words, has_system), score));
         }
     }
-    (!kept.is_empty()).then(|| kept.join(" "))
+    matches.order_by(|(_, tier, score), (_, other_tier, other_score)| {
+        other_tier.cmp(tier).then(other_score.total_cmp(score))
+    });
+    let score_min = matches.first().map_or(0.0, |(.., score)| score * SCORE_SHARE_MIN);
+    matches.retain(|(.., score)| score_min <= *score);
+    matches.into_iter().map(|(index, ..)| index).collect()
 }
 
-/// The closest word of the documents, if it is close enough to be meant. Titles win a tie.
+/// If a short query has words that match nothing: the query with those corrected or left out.
+pub(super) fn similar_query(documents: &[Document], query: &str) -> Option<String> {
+    let words = query_words(query);
+    if CORRECTED_WORDS_MAX < words.len() {
+        return None;
+    }
+    let mut kept = Vec::new();
+    for (position, word) in words.iter().enumerate() {
+        if 0 < count_matches(&word_scores(documents, &words, position)) {
+            kept.push(word.clone());
+        } else {
+            kept.extend(correction(documents, word));
+        }
+    }
+    (!kept.is_empty() && kept != words).then(|| kept.join(" "))
+}
+
+/// The closest word of the documents, if it is close enough to be meant. Headings win a tie.
 fn correction(documents: &[Document], typo: &str) -> Option<String> {
     let edits_max = match typo.len() {
         0..4 => return None,
         4..8 => 1,
         _ => 2,
     };
-    let field = |field: usize| documents.iter().flat_map(move |it| &it.fields[field]);
-    let words = (0..FIELD_WEIGHTS.len()).flat_map(field);
+    let headings = documents.iter().flat_map(|document| &document.heading);
+    let words = headings.chain(documents.iter().flat_map(|document| document.frequencies.keys()));
     let candidates = words.filter(|word| word.len().abs_diff(typo.len()) <= edits_max);
     let distances = candidates.map(|word| (strsim::osa_distance(word, typo), word));
     let (edits, word) = distances.min_by_key(|(edits, _)| *edits)?;
@@ -179,13 +223,14 @@ mod tests {
     }
 
     #[test]
-    fn needs_every_word_in_some_form() {
+    fn finds_any_word_in_some_form() {
         for (query, expected) in [
             ("zebras, without disruption", &[0][..]),
             ("what is the zeb", &[0]),
             ("check quorum", &[3]),
             ("locks", &[3, 2]),
-            ("prevote giraffe", &[]),
+            ("prevote giraffe", &[1, 0]),
+            ("giraffe", &[]),
             ("?!", &[]),
         ] {
             assert_eq!(rank(&documents(), query), expected, "{query}");
@@ -193,11 +238,27 @@ mod tests {
     }
 
     #[test]
+    fn rare_word_outweighs_common_one() {
+        let documents =
+            ["Green", "Green", "Green", "Purple"].map(|title| Document::new(title, "", ""));
+        assert_eq!(rank(&documents, "green or purple")[0], 3);
+    }
+
+    #[test]
+    fn named_system_ranks_first() {
+        let system = catalog::DEFAULT_SYSTEM;
+        let documents =
+            [Document::new("Purple zebra", "", ""), Document::new("Other", system.title, "")];
+        assert_eq!(rank(&documents, &format!("purple zebra {}", system.name)), [1, 0]);
+    }
+
+    #[test]
     fn similar_query_corrects_and_drops_words() {
         for (query, expected) in [
             ("disrupshon", Some("disruption")),
             ("giraffe zerba", Some("zebra")),
-            ("zebra clock", Some("zebra")),
+            ("zebra clock", None),
+            ("a zerba, a clock, a mutex and a lock", None),
             ("giraffe", None),
             ("", None),
         ] {
@@ -208,8 +269,8 @@ mod tests {
     #[test]
     fn every_synonym_leads_to_words() {
         assert!(SYNONYMS.lines().all(|line| line.contains('=')));
-        for term in THESAURUS.iter() {
-            assert!(std::iter::once(&term.words).chain(&term.synonyms).all(|it| !it.is_empty()));
+        for rule in THESAURUS.iter() {
+            assert!(std::iter::once(&rule.typed).chain(&rule.synonyms).all(|it| !it.is_empty()));
         }
     }
 }

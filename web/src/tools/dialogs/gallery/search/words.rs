@@ -1,17 +1,19 @@
 //! Splits English text into the words that a search compares.
 
-use std::collections::BTreeSet;
-
 use crate::tools::dialogs::glossary::split_camel_case;
 
 /// The most words of a query that count, so that a pasted page is answered at once.
-const QUERY_WORDS_MAX: usize = 12;
+const QUERY_WORDS_MAX: usize = 16;
 /// Words that say nothing about the topic of a query.
-const STOP_WORDS: &str = "a about an and are can do does explain for happen happens how i if in is \
-    it me of on or s show the to versus vs what when which who why with work works";
+const STOP_WORDS: &str = "a about actually all also an and any are as at be because been but by \
+    can could did do does doesn don each else explain for from get gets go goes had happen happens \
+    has have how i if in into is isn it its just keep keeps me my need needs not of on or other our \
+    really s should show so some somebody someone still t than that the their them then there these \
+    they this those to too us versus vs want was we were what when where whether which while who \
+    whose why will with won work works would you your";
 /// The endings that inflect a word. The first that fits is removed.
-const ENDINGS: [&str; 11] =
-    ["ability", "able", "ions", "ion", "ing", "ies", "ed", "es", "e", "s", "y"];
+const ENDINGS: [&str; 12] =
+    ["ability", "able", "ions", "ion", "ing", "ies", "ied", "ed", "es", "e", "s", "y"];
 /// The shortest stem, so that "ping" and "yes" keep their endings.
 const STEM_MIN: usize = 3;
 /// How far the full-width forms of East Asian keyboards are from ASCII.
@@ -29,8 +31,8 @@ pub(super) fn query_words(query: &str) -> Vec<String> {
 
 /// The words of a text, in lower case. A compound such as `Pre-vote` or `CheckQuorum` gives both
 /// its parts and the whole.
-pub(super) fn index_words(text: &str) -> BTreeSet<String> {
-    let mut words = BTreeSet::new();
+pub(super) fn index_words(text: &str) -> Vec<String> {
+    let mut words = Vec::new();
     for compound in text.split(|ch: char| !ch.is_alphanumeric() && ch != '-') {
         let whole = compound.replace('-', "").to_lowercase();
         let spaced = split_camel_case(compound).to_lowercase();
@@ -40,10 +42,18 @@ pub(super) fn index_words(text: &str) -> BTreeSet<String> {
     words
 }
 
-/// A word without its ending: "elect" for "elections".
+/// A word without its ending: "elect" for "elections", and "drop" for "dropped".
 pub(super) fn stem(word: &str) -> &str {
     let mut stems = ENDINGS.iter().filter_map(|ending| word.strip_suffix(ending));
-    stems.find(|stem| STEM_MIN <= stem.len()).unwrap_or(word)
+    let stem = stems.find(|stem| STEM_MIN <= stem.len()).unwrap_or(word);
+    match stem.as_bytes() {
+        [.., before, last]
+            if before == last && last.is_ascii_alphabetic() && STEM_MIN < stem.len() =>
+        {
+            &stem[..stem.len() - 1]
+        }
+        _ => stem,
+    }
 }
 
 fn split(text: &str) -> impl Iterator<Item = &str> {
