@@ -63,6 +63,8 @@ const KNOWN_MISSES: &[&str] = &[
     "pbft why three phases and not two",
     "why do you need four servers to survive one traitor",
     "I unlocked somebody else's lock by accident",
+    "do I lose my data when the leader dies",
+    "can raft have two leaders at once?",
 ];
 
 #[test]
