@@ -16,7 +16,7 @@ before(async () => {
 after(() => synod.stop());
 
 const closed = (page) => page.waitForSelector("dialog", { state: "detached" });
-const names = (page) => page.locator(".deck-slide-name b").allTextContents();
+const names = (page) => page.locator(".slide-grid b").allTextContents();
 
 async function addPause(page, fields) {
   await page.keyboard.press("Shift+P");
@@ -66,16 +66,17 @@ test("a three-slide talk with a question opens from its link with the same runs 
   await page.click("role=button[name='Tools']");
   await page.click("#tools >> text=Your talk");
   await page.fill("#deck-title", "Two ways to agree");
+  await page.click("#deck-add");
   await page.click("#deck-add-card");
   await page.locator("#slide-title").pressSequentially("Hello all");
   await page.fill("#slide-notes", "Wait for silence.");
   await screenshot(page, "deck-editor");
   assert.deepEqual(await axe(page), []);
-  await page.click("[aria-label='Move slide 3 up']");
-  await page.click("[aria-label='Move slide 2 up']");
+  await page.dblclick("#slide-earlier");
   const order = await names(page);
   assert.equal(order[0], "Hello all");
-  await page.click("[aria-label='Remove slide 2']");
+  await page.click("#slide-place-2");
+  await page.click("#slide-remove");
   await eventually.equal(async () => (await names(page)).length, 2);
   await page.keyboard.press("ControlOrMeta+z");
   await eventually.deepEqual(() => names(page), order);
@@ -106,9 +107,11 @@ test("a three-slide talk with a question opens from its link with the same runs 
 });
 
 test("pauses go to the edited slide through a reload and Back, and move nothing", async () => {
-  const page = await synod.openPage({ hash: "make" });
+  const page = await synod.openPage({ hash: "make", isSimple: true });
+  await page.click("#start-empty");
   assert.equal(await page.isDisabled("#do-present-draft"), true);
   await page.click("#deck-add-card");
+  await page.click("#deck-add");
   await page.click("#deck-add-run");
   await closed(page);
   await page.click(".playground-bar #do-add-to-deck");
@@ -154,7 +157,8 @@ test("Present in a playground leads to the editor, and so does a click on a capt
   await page.click("#do-present");
   await page.click(".lecture-buttons #do-deck-editor");
   await page.click("#deck-add-open");
-  await page.click(".slide-open");
+  await page.click("#slide-place-1");
+  await page.click("#slide-open");
   await closed(page);
   assert.deepEqual((await api(page).state()).frame.faults, []);
   await forward(page);
@@ -187,6 +191,66 @@ test("a story with named nodes continues on a new slide, where its partition can
   await page.waitForSelector(".heal-wall", { state: "detached" });
   await page.click("#slide-done");
   await eventually.deepEqual(() => names(page), ["etcd", "The recovery"]);
+  await page.done();
+});
+
+test("a talk begins with a choice, gets slides from a search, and outlasts the next talk", async () => {
+  const page = await synod.openPage({ hash: "make", isSimple: true });
+  await page.waitForSelector(".talk-start");
+  assert.deepEqual(await axe(page), []);
+  await page.click("#start-empty");
+  await page.fill("#slide-search", "two leaders");
+  const scenario = page.locator("[aria-label=Scenarios] .gallery-card").first();
+  const titles = [await scenario.locator("b").textContent(), "A tree of znodes"];
+  await scenario.click();
+  await page.fill("#slide-search", titles[1]);
+  await page.click("[aria-label='Slides of lessons'] .gallery-card");
+  await eventually.deepEqual(() => names(page), titles);
+  await eventually.equal(() => page.locator(".slide-grid .thumbnail > svg").count(), 2);
+  assert.deepEqual(await axe(page), []);
+
+  await page.click("#do-new-talk");
+  await page.click("#talk-continue");
+  assert.deepEqual(await names(page), titles);
+  await page.click("#do-new-talk");
+  await page.click("#start-lesson-paxos");
+  await eventually.equal(() => page.inputValue("#deck-title"), "Paxos in 20 minutes");
+  await page.waitForSelector("dialog >> text=Your earlier talk is kept");
+  await page.click("#deck-restore");
+  assert.deepEqual(await names(page), titles);
+  await page.done();
+});
+
+test("a slide moves by a drag or by keys, and a slip only selects it", async () => {
+  const page = await synod.openPage();
+  const deck = `deck = 1\n${[..."abc"].map((title) => `[[slide]]\ntitle = "${title}"\n`).join("")}`;
+  await page.evaluate((deck) => localStorage.setItem("synod.deck", deck), deck);
+  await page.keyboard.press("Shift+E");
+  const order = async () => (await names(page)).join("");
+  const { x, y, width } = await page.locator("#slide-place-1").boundingBox();
+  const drag = async (distance, key) => {
+    await page.mouse.move(x + width - 2, y + 60);
+    await page.mouse.down();
+    await page.mouse.move(x + width - 2 + distance, y + 60, { steps: 4 });
+    if (key) {
+      await page.keyboard.press(key);
+    }
+    await page.mouse.up();
+  };
+  await drag(1.6 * width);
+  await eventually.equal(order, "bca");
+  await drag(1.6 * width, "Escape");
+  await eventually.equal(order, "bca");
+  assert.equal(await page.locator(".deck-side").count(), 0);
+  await drag(17);
+  await eventually.equal(() => page.inputValue("#slide-title"), "b");
+  for (const [key, expected] of [["Shift+ArrowRight", "cba"], ["Shift+End", "cab"], ["ArrowLeft", "cab"], ["Delete", "cb"]]) {
+    await page.keyboard.press(key);
+    await eventually.equal(order, expected, key);
+  }
+  assert.equal(await page.inputValue("#slide-title"), "b");
+  await page.press("#deck-side-close", "Enter");
+  await page.waitForSelector("#slide-place-2:focus");
   await page.done();
 });
 

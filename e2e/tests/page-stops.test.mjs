@@ -32,7 +32,7 @@ async function editCrash() {
   await page.waitForSelector("dialog", { state: "detached" });
   await page.keyboard.press("Shift+A");
   await page.keyboard.press("Shift+E");
-  await page.click(".deck-slide-name");
+  await page.click("#slide-place-1");
   await page.waitForSelector(".stop");
   return page;
 }

@@ -20,7 +20,7 @@ before(async () => {
 after(() => synod.stop());
 
 const faults = async (page) => (await api(page).state()).frame.faults.map((fault) => fault.text);
-const slides = (page) => page.locator(".deck-slide-name b").allTextContents();
+const slides = (page) => page.locator(".slide-grid b").allTextContents();
 const versions = (page) => page.locator(".versions li > span").allTextContents();
 /** The run without its moment: its settings, script and interventions. */
 const run = (page) => api(page).link(false);
@@ -52,8 +52,10 @@ async function nextTab(page) {
 }
 
 async function addCard(page, title) {
+  await page.click("#deck-add");
   await page.click("#deck-add-card");
   await page.fill("#slide-title", title);
+  await page.click("#deck-side-close");
 }
 
 test("a fault survives a reload during play", async () => {

@@ -127,7 +127,7 @@ test("the deck editor gives a slide a strip, which its handout has too", async (
   await page.keyboard.press("Shift+A");
   await page.keyboard.press("Shift+E");
   const link = await page.inputValue("#deck-link");
-  await page.click(".deck-slide-name");
+  await page.click("#slide-place-1");
   await page.click(".slide-more > summary");
   await page.selectOption("#slide-strip", { label: "The leader" });
   await eventually.ok(async () => (await page.inputValue("#deck-link")) !== link);

@@ -160,6 +160,9 @@ test("the home page can be paused, and Back closes Share and then returns there"
 test("the editors of talks and code take the focus", async () => {
   for (const [hash, id] of [["make", "deck-title"], ["exercise=raft", "code-text"]]) {
     const page = await open({ hash, mayHaveRunCode: true });
+    if (hash === "make") {
+      await page.click("#start-empty");
+    }
     await eventually.equal(() => focused(page), id);
     await page.keyboard.type("My paxos");
     assert.match(await page.inputValue(`#${id}`), /My paxos/);

@@ -29,7 +29,7 @@ before(async () => {
 });
 after(() => synod.stop());
 
-const slides = (page) => page.locator(".deck-slide-name b").allTextContents();
+const slides = (page) => page.locator(".slide-grid b").allTextContents();
 const versions = (page) => page.locator(".versions li > span").allTextContents();
 
 /** Loads a page that finds what a released tab has left. */
@@ -70,7 +70,7 @@ test("the run, drafts and preferences that c90ad958 stored open whole", async ()
   await page.click("#tools-button");
   await page.click("#tools >> text=Your talk");
   assert.deepEqual(await slides(page), ["Welcome", "Stored run"]);
-  await page.click(".deck-slide-name >> nth=0");
+  await page.click("#slide-place-1");
   assert.equal(await page.inputValue("#slide-notes"), "Line one.\nLine two.");
   await page.click("#deck-restore");
   assert.deepEqual([await slides(page), await versions(page)], [["Old card"], ["“This year’s talk”, 2 slides"]]);
@@ -104,7 +104,7 @@ test("the suspended run, drafts and preferences that 6c36164c stored open whole"
 
   await choose(page, "tools", "deck-editor");
   assert.deepEqual(await slides(page), ["Welcome", "Stored run"]);
-  await page.click(".deck-slide-name >> nth=0");
+  await page.click("#slide-place-1");
   assert.equal(await page.inputValue("#slide-notes"), "Line one.\nLine two.");
   await page.click("#deck-restore");
   assert.deepEqual([await slides(page), await versions(page)], [["Old card"], ["“This year’s talk”, 2 slides"]]);
@@ -257,7 +257,7 @@ test("the recorded slide, its half-typed question and the table that 4b165c9d st
   assert.equal(await page.inputValue("#pause-answer"), "A follower.");
   await page.click("#dialog-close");
   await page.keyboard.press("Shift+E");
-  await page.click(".deck-slide-name >> nth=0");
+  await page.click("#slide-place-1");
   assert.match(await page.inputValue("#slide-rows"), /Latency *\| *2 ms *\| *120 ms/);
   await page.done();
 });

@@ -24,7 +24,7 @@ use crate::ports::parts::{self, Download, Requester};
 use crate::tools::dialogs::{Dialog, Needs, has_tools};
 use crate::ui::intent::{
     Action, ComparisonIntent, DeckIntent, DialogIntent, FaultIntent, Intent, PageAction,
-    PlaybackAction, RunAction, RunIntent, ToolIntent, Variation, WorkbenchIntent,
+    PlaybackAction, RunAction, RunIntent, TalkStart, ToolIntent, Variation, WorkbenchIntent,
 };
 use crate::workspace::{Destination, Launch, Next, Previous, Workspace};
 
@@ -352,6 +352,11 @@ fn pages_into_lesson(intent: &Intent, workspace: &Workspace) -> bool {
 fn opens_lesson(intent: &Intent) -> bool {
     if let Intent::Deck(DeckIntent::Open(name) | DeckIntent::Resume(name, _)) = intent {
         lessons::all().any(|it| it.name == *name)
+    } else if let Intent::Tool(
+        ToolIntent::StartTalk(TalkStart::Lesson(lesson)) | ToolIntent::AddLessonSlide(lesson, _),
+    ) = intent
+    {
+        lesson.has_code()
     } else {
         matches!(intent, Intent::Workbench(WorkbenchIntent::Open(key)) if lessons::has_exercise(key))
     }

@@ -223,6 +223,20 @@ pub(crate) fn scroll_into_view(container_id: &str, id: &str) {
     }
 }
 
+/// Scrolls an element a little, if something is dragged to this height in the window, and that is
+/// near its top or its bottom.
+pub(crate) fn scroll_towards(id: &str, y: f64) {
+    const MARGIN: f64 = 32.0;
+    const STEP: i32 = 12;
+    let Some(element) = page().get_element_by_id(id) else { return };
+    let viewport = bounds::in_window(&element);
+    if y < viewport.y + MARGIN {
+        element.set_scroll_top(element.scroll_top() - STEP);
+    } else if viewport.bottom() - MARGIN < y {
+        element.set_scroll_top(element.scroll_top() + STEP);
+    }
+}
+
 /// Scrolls these elements back to their top.
 pub(crate) fn scroll_to_top(ids: &[&str]) {
     for element in ids.iter().filter_map(|id| page().get_element_by_id(id)) {

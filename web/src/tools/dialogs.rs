@@ -23,6 +23,7 @@ mod playback_options;
 mod qr;
 mod rename;
 mod share;
+mod slide_grid;
 mod stop_form;
 mod thumbnail;
 mod version;
@@ -47,7 +48,6 @@ use self::glossary::Glossary;
 use self::help::Help;
 use self::menu::Menu;
 use self::model_check::ModelCheckState;
-use self::overview::Overview;
 use self::playback_options::PlaybackOptions;
 pub(crate) use self::share::CopyResult;
 use self::share::ShareState;
@@ -160,7 +160,9 @@ impl Dialog {
             DialogAction::Help => Self::Help,
             DialogAction::ModelCheck => Self::ModelCheck,
             DialogAction::Overview if workspace.deck.is_some() => Self::Overview,
-            DialogAction::Overview | DialogAction::DeckEditor => Self::DeckEditor,
+            DialogAction::Overview | DialogAction::DeckEditor | DialogAction::NewTalk => {
+                Self::DeckEditor
+            }
             DialogAction::Partition => Self::Partition,
             DialogAction::PlayUntil => Self::Playback,
             DialogAction::QrCode => Self::Qr { url: None },
@@ -397,7 +399,9 @@ impl Dialogs {
             Dialog::Compare => {
                 ("Compare this run", "", compare::view(&workspace.session.runs, notice, intent))
             }
-            Dialog::DeckEditor => ("Your talk", "", self.deck.view(workspace, notice, &intent)),
+            Dialog::DeckEditor => {
+                return Some(self.deck.content(workspace, self.cards(), notice, &intent));
+            }
             Dialog::Editor => ("Scenario editor", "wide", self.editor.view(notice, &intent)),
             Dialog::Experiments => ("Experiments", "wide", self.experiment.view(system, intent)),
             Dialog::Gallery { shelf, query } => {
@@ -429,12 +433,8 @@ impl Dialogs {
             Dialog::NewStop => ("Add a stop here", "", self.pause.view(pane, notice, intent)),
             Dialog::Overview => {
                 let open = workspace.deck.as_ref()?;
-                let (deck, titles, index) = (open.deck.clone(), open.titles.clone(), open.index);
                 let title = if open.deck.title.is_empty() { "Slides" } else { &open.deck.title };
-                let is_own = open.is_own;
-                let body =
-                    html! { <Overview {deck} {titles} {index} {is_own} {notice} {intent} /> };
-                (title, "wide", body)
+                (title, "", overview::view(open, notice, &intent))
             }
             Dialog::Playback => {
                 let (is_manual, has_leader) =

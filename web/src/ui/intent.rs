@@ -22,7 +22,9 @@ mod workbench;
 
 pub(crate) use self::action::Action;
 pub(crate) use self::comparison::{ComparisonAction, ComparisonIntent, Variation};
-pub(crate) use self::deck::{DeckIntent, Edit, Field, NewStop, PauseEdit, SolutionField};
+pub(crate) use self::deck::{
+    DeckIntent, Edit, Field, NewStop, PauseEdit, SolutionField, TalkStart,
+};
 pub(crate) use self::diagram::{DiagramFile, DiagramIntent, DiagramOption};
 pub(crate) use self::dialog::{
     DialogAction, DialogIntent, ExportAction, Image, ShareIntent, SharePanel, ShareScope,

@@ -265,7 +265,7 @@ impl Workspace {
             }
             // As an input of its own, it waits for the code of the editor.
             LinkContent::TalkEditor => {
-                fx.push(Effect::SendLater(0, Intent::of(DialogAction::DeckEditor)));
+                fx.push(Effect::SendLater(0, Intent::of(DialogAction::NewTalk)));
             }
         }
         self.links.report_divergence(link, fx);

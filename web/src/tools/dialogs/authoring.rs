@@ -3,11 +3,13 @@
 use catalog::decks::stops::Counter;
 use catalog::links::{Link, LinkContent};
 use playback::Simulation;
-use run_format::deck::{self, Deck, DeckError, Slide};
+use run_format::deck::{self, Deck, DeckError};
 use run_format::{FileError, file};
 
+use super::deck_editor::{Panel, copy_of_lesson};
 use super::{Dialog, Dialogs};
 use crate::pane::run::linked_runs;
+use crate::ports::media;
 use crate::ui::effect::{Effect, Effects};
 use crate::ui::intent::{PauseEdit, VersionIntent};
 use crate::workspace::Workspace;
@@ -64,12 +66,35 @@ impl Dialogs {
         }
     }
 
+    /// Opens the editor at the choice of what a new talk begins with.
+    pub(super) fn offer_new_talk(&mut self, fx: &mut Effects) {
+        self.open_deck_editor(fx);
+        self.deck.panel = Panel::Start;
+    }
+
+    pub(super) fn select_slide(
+        &mut self,
+        index: Option<usize>,
+        workspace: &mut Workspace,
+        fx: &mut Effects,
+    ) {
+        // A playing run renders the page again, which would reset a time that is being typed.
+        workspace.session.pause(fx);
+        if index.is_none() && self.deck.panel == Panel::Add {
+            fx.push(Effect::FocusAfterRender("deck-add"));
+        } else if index.is_some() && media::is_narrow() {
+            // There the fields take the place of the grid, which has the focus.
+            fx.push(Effect::FocusAfterRender("deck-side-close"));
+        }
+        self.deck.select(index);
+    }
+
     /// Opens the editor at the text of the last stop that the edited slide has reached.
     pub(super) fn edit_caption(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
         let Some(index) = workspace.edited_index() else { return };
         workspace.session.pause(fx);
         self.open_deck_editor(fx);
-        if let Some(tile) = self.deck.expand_at_stop(index, workspace.stops().progress().reached) {
+        if let Some(tile) = self.deck.select_at_stop(index, workspace.stops().progress().reached) {
             fx.push(Effect::FocusEditor(format!("slide-stop-{tile}")));
         }
     }
@@ -126,6 +151,7 @@ impl Dialogs {
 
     fn open_deck_editor(&mut self, fx: &mut Effects) {
         self.deck.reload(&mut self.editor, fx);
+        self.deck.show_slides();
         self.switch_to(Dialog::DeckEditor, fx);
     }
 
@@ -141,12 +167,8 @@ impl Dialogs {
     pub(crate) fn edit_open_deck(&mut self, workspace: &Workspace, fx: &mut Effects) {
         if let Some(open) = &workspace.deck {
             self.open_deck_editor(fx);
-            let mut copy = Deck::clone(&open.deck);
-            if open.is_built_in() {
-                let runs = copy.slides.iter_mut().flat_map(Slide::own_runs_mut);
-                runs.for_each(|run| run.mark_generated(&[]));
-            }
-            self.deck.replace(copy, fx);
+            let copy = Deck::clone(&open.deck);
+            self.deck.replace(if open.is_built_in() { copy_of_lesson(copy) } else { copy }, fx);
         }
     }
 
@@ -163,6 +185,10 @@ impl Dialogs {
         }
         // Any run but that of a deck has got a banner, which says what has happened.
         if workspace.deck.is_some() || self.open.is_some() || self.deck.is_unsaved {
+            self.deck.select(None);
+            if self.open == Some(Dialog::DeckEditor) {
+                fx.push(Effect::FocusAfterRender("deck-add"));
+            }
             self.open = Some(Dialog::DeckEditor);
         } else {
             fx.push(Effect::FocusAfterRender("slide-done"));

@@ -1,5 +1,5 @@
-//! The editor of the user's deck, which the page calls their talk: its slides in order, and the
-//! fields of one of them.
+//! The editor of the user's deck, which the page calls their talk: the grid of its slides, and
+//! beside it the fields of one of them, or the ways to add another.
 
 mod banner;
 mod card_fields;
@@ -9,6 +9,7 @@ mod options;
 mod run_buttons;
 mod slide_sync;
 mod solution;
+mod start;
 mod stop_row;
 mod stop_tiles;
 #[cfg(test)]
@@ -16,101 +17,103 @@ mod tests;
 mod undo_stack;
 mod working_copy;
 
+use std::rc::Rc;
+
 use catalog::decks;
 use run_format::check::{TEXT_MAX, TITLE_MAX};
-use run_format::deck::{Content, NOTES_MAX, PROSE_MAX, Slide};
+use run_format::deck::{Content, Deck, NOTES_MAX, PROSE_MAX, Slide};
 use run_format::solution::ANSWER_MAX;
 use yew::{AttrValue, Callback, Html, MouseEvent, html};
 
-pub(crate) use self::draft::DeckDraft;
+pub(crate) use self::draft::{DeckDraft, Panel};
 pub(crate) use self::run_buttons::run_buttons;
-pub(crate) use self::slide_sync::start_new_run;
-use self::slide_sync::system_of_new_run;
+pub(crate) use self::slide_sync::{start_new_run, system_of_new_run};
+pub(crate) use self::start::copy_of_lesson;
+use super::frame;
+use super::gallery::SlideSearch;
 use super::limited_text::LimitedText;
 use super::share::{notes_switch, own_copy_hint, send_file_button};
+use super::slide_grid::{SCROLLER_ID, SlideGrid};
+use super::thumbnail::Card;
 use crate::base::ByAddress;
 use crate::tools::slide_files::SlideFiles;
 use crate::tools::versions::version_list;
-use crate::ui::author_text::isolated;
 use crate::ui::intent::{
-    DialogIntent, Edit, ExportAction, Field, Intent, SolutionField, ToolAction, ToolIntent,
+    DialogAction, DialogIntent, Edit, ExportAction, Field, Intent, SolutionField, ToolAction,
+    ToolIntent,
 };
 use crate::ui::widgets::{Enabled, button, button_enabled_if, on_action};
 use crate::workspace::Workspace;
 
 const UNSAVED: &str =
     "The browser's storage is full or denied, so a reload would lose this talk. Save it as a file.";
-const SCENARIO_HINT: &str = "To add a built-in scenario, open it under Lessons and press Shift+A.";
+const HINT: &str =
+    "Select a slide to edit it. To move it, drag it, or press Shift and an arrow key.";
 const EMPTY: &str = "A slide is a title card, or a run: a live cluster in which you crash a node \
     or cut the network. Your talk is kept in this browser.";
 
 impl DeckDraft {
-    pub(super) fn view(
+    /// `cards` are the scenarios that can become slides.
+    pub(super) fn content(
         &self,
         workspace: &Workspace,
+        cards: ByAddress<Vec<Card>>,
         notice: Option<AttrValue>,
         intent: &Callback<Intent>,
-    ) -> Html {
+    ) -> frame::Content {
         let form = Form { draft: self, intent };
-        let deck = &self.copy.deck;
-        let has_slides = Enabled::from(!deck.slides.is_empty());
-        html! {
+        let unsaved = html! {
+            if self.is_unsaved { <p class="dialog-notice" role="alert">{ UNSAVED }</p> }
+        };
+        let side = match (self.panel, self.selected) {
+            (Panel::Start, _) => {
+                let notice = notice.map(|text| html! { <p class="dialog-status">{ text }</p> });
+                let body = html! { <>{ unsaved }{ notice }{ form.start() }</> };
+                return frame::Content { title: "Make a talk".to_owned(), class: "wide", body };
+            }
+            (Panel::Add, _) => form.additions(workspace, cards),
+            (Panel::Slides, Some(index)) => form.slide(index),
+            (Panel::Slides, None) => Html::default(),
+        };
+        let deck = Rc::new(self.normalized());
+        let title = &self.copy.deck.title;
+        let body = html! {
             <div class="deck-editor">
-                if self.is_unsaved {
-                    <p class="dialog-notice" role="alert">{ UNSAVED }</p>
-                }
-                { form.input("deck-title", "Title of the talk", Field::DeckTitle, &deck.title) }
-                { form.additions(workspace) }
-                <ol class="deck-slides">
-                    { for deck.slides.iter().enumerate().map(|(index, slide)| {
-                        form.slide(index, slide)
-                    }) }
-                </ol>
-                if deck.slides.is_empty() { <p class="empty">{ EMPTY }</p> }
-                <p class="hint">{ SCENARIO_HINT }</p>
-                { version_list(
-                    "deck",
-                    &self.other_versions(),
-                    intent,
-                    |it| Intent::Tool(ToolIntent::DeckVersion(it)),
-                ) }
-                <div class="button-row deck-file">
-                    { button_enabled_if(has_slides, ExportAction::SaveDeck, "quiet", intent) }
-                    { own_copy_hint(deck) }
-                    { button(ToolAction::DeckAsText, "quiet", intent) }
+                { unsaved }
+                <div class="deck-head">
+                    { form.input("deck-title", "Title of the talk", Field::DeckTitle, title) }
+                    { tool_button("deck-add", "Add a slide", ToolIntent::OfferSlides, intent) }
                     <button
                         type="button"
-                        id="deck-clear"
-                        class="button quiet"
-                        title="This talk is kept under “Other drafts”"
-                        disabled={has_slides == Enabled::No}
-                        onclick={form.on_click(ToolIntent::EditDeck(Edit::Clear))}
+                        id="deck-undo"
+                        class="button"
+                        disabled={self.undo_stack.is_empty()}
+                        onclick={form.on_click(ToolIntent::EditDeck(Edit::Undo))}
                     >
-                        { "Start a new talk" }
+                        { "Undo" }
                     </button>
                 </div>
-                { self.ways_out(workspace, notice, intent) }
+                <div class="deck-body">{ form.slides(&deck) }{ side }</div>
+                { self.ways_out(&deck, workspace, notice, intent) }
             </div>
-        }
+        };
+        frame::Content { title: "Your talk".to_owned(), class: "", body }
     }
 
     /// Presents the talk or sends it. This stays in sight, and with it the notice about an edit.
     fn ways_out(
         &self,
+        deck: &Deck,
         workspace: &Workspace,
         notice: Option<AttrValue>,
         intent: &Callback<Intent>,
     ) -> Html {
-        let deck = self.normalized();
-        let link = workspace.links.deck_url(&deck, self.notes_in_link).map(AttrValue::from);
+        let link = workspace.links.deck_url(deck, self.notes_in_link).map(AttrValue::from);
         let has_slides = Enabled::from(!deck.slides.is_empty());
         let on_notes = intent.reform(|notes| Intent::Dialog(DialogIntent::NotesInTalkLink(notes)));
         html! {
             <div class="deck-out">
                 <card_fields::CardWarnings deck={deck.clone()} />
-                if decks::has_private_notes(&deck) {
-                    { notes_switch(self.notes_in_link, &on_notes) }
-                }
                 if let Some(notice) = notice {
                     <p class="dialog-status" role="status">{ notice }</p>
                 }
@@ -132,8 +135,11 @@ impl DeckDraft {
                             <p class="hint">{ "Too long for a link." }</p>
                             { send_file_button(ExportAction::CopyDeckLink, intent) }
                         }
+                        if decks::has_private_notes(deck) {
+                            { notes_switch(self.notes_in_link, &on_notes) }
+                        }
                         <SlideFiles
-                            deck={ByAddress::new(self.notes_in_link.copy_of(&deck))}
+                            deck={ByAddress::new(self.notes_in_link.copy_of(deck))}
                             {link}
                         />
                     }
@@ -150,123 +156,122 @@ struct Form<'a> {
 }
 
 impl Form<'_> {
-    /// The buttons that add a slide, and Undo.
-    fn additions(&self, workspace: &Workspace) -> Html {
-        let on_screen = match (workspace.edited_index(), &workspace.deck) {
-            (Some(index), _) => Some(format!("Add a copy of slide {}", index + 1)),
-            // The run behind a title card is not on screen.
-            (None, Some(deck)) if deck.card().is_some() => None,
-            (None, Some(deck)) if deck.is_own && !workspace.is_off_script() => None,
-            (None, Some(_) | None) => Some("Add the run on screen".to_owned()),
-        };
-        let can_undo = Enabled::from(!self.draft.undo_stack.is_empty());
+    /// The grid, and below it what concerns the talk as a whole.
+    fn slides(&self, deck: &Rc<Deck>) -> Html {
+        let Self { draft, intent } = self;
+        let has_slides = Enabled::from(!deck.slides.is_empty());
+        let unchecked: Vec<_> = (0..deck.slides.len()).map(|it| draft.copy.unchecked(it)).collect();
+        let on_select = intent.reform(|index| Intent::Tool(ToolIntent::SelectSlide(Some(index))));
+        let on_edit = intent.reform(|edit| Intent::Tool(ToolIntent::EditDeck(edit)));
         html! {
-            <div class="button-row deck-additions">
-                { self.edit_button(
-                    "deck-add-card",
-                    "Add a title card",
-                    Edit::AddCard,
-                    Enabled::Yes,
-                ) }
-                <button
-                    type="button"
-                    id="deck-add-run"
-                    class="button"
-                    title={format!(
-                        "Opens the playground of {}",
-                        system_of_new_run(workspace).title
-                    )}
-                    onclick={self.on_click(ToolIntent::AddNewRun)}
-                >
-                    { "Add a new run" }
-                </button>
-                if let Some(label) = on_screen {
-                    <button
-                        type="button"
-                        id="deck-add-open"
-                        class="button"
-                        onclick={on_action(ToolAction::AddToDeck, self.intent)}
-                    >
-                        { label }
-                    </button>
-                }
-                { self.edit_button("deck-undo", "Undo", Edit::Undo, can_undo) }
+            <div id={SCROLLER_ID}>
+                <p class="hint" id="deck-hint">{ if deck.slides.is_empty() { EMPTY } else { HINT } }</p>
+                <SlideGrid {deck} current={draft.selected} {on_select} {on_edit} {unchecked} />
+                { self.other_drafts() }
+                <div class="button-row deck-file">
+                    { button_enabled_if(has_slides, ExportAction::SaveDeck, "quiet", intent) }
+                    { own_copy_hint(deck) }
+                    { button(ToolAction::DeckAsText, "quiet", intent) }
+                    { button(DialogAction::NewTalk, "quiet", intent) }
+                </div>
             </div>
         }
     }
 
-    fn slide(&self, index: usize, slide: &Slide) -> Html {
-        let is_open = self.draft.expanded == Some(index);
-        let kind = match &slide.content {
-            Content::Card(_) => "Title card",
-            Content::Scenario(_) => "Built-in scenario",
-            Content::Run(runs) if runs.1.is_some() => "Comparison",
-            Content::Run(_) => "Run",
-        };
-        let unchecked = self.draft.copy.unchecked(index);
-        let icon_button = |icon, template: &str, edit, is_enabled: bool| {
-            let label = template.replace('#', &format!("slide {}", index + 1));
-            self.icon_button(icon, label, edit, is_enabled.into())
-        };
+    fn other_drafts(&self) -> Html {
+        let wrap = |version| Intent::Tool(ToolIntent::DeckVersion(version));
+        version_list("deck", &self.draft.other_versions(), self.intent, wrap)
+    }
+
+    /// The panel beside the grid. A new `key` resets its scrolling and what is typed in it.
+    fn side(&self, heading: &str, buttons: Html, key: String, body: Html) -> Html {
         html! {
-            <li class="deck-slide">
-                <div class="deck-slide-head">
+            <section class="deck-side" aria-labelledby="deck-side-title">
+                <div class="button-row">
+                    <h3 id="deck-side-title">{ heading }</h3>
+                    { buttons }
                     <button
                         type="button"
-                        class="deck-slide-name"
-                        aria-expanded={is_open.to_string()}
-                        title="Edit its text, stops and notes"
-                        onclick={self.on_click(ToolIntent::ExpandSlide(index))}
+                        id="deck-side-close"
+                        class="button"
+                        onclick={self.on_click(ToolIntent::SelectSlide(None))}
                     >
-                        <b>{ isolated(&decks::title(slide)) }</b>
-                        <span class="hint">{ kind }</span>
-                        if 0 < unchecked {
-                            <span class="hint is-doubt">{ format!("{unchecked} to check") }</span>
-                        }
+                        { "Done" }
                     </button>
-                    if !matches!(slide.content, Content::Card(_)) {
-                        <button
-                            type="button"
-                            class="button small slide-open"
-                            aria-label={format!("Edit the run of slide {}", index + 1)}
-                            title="Add faults and stops, or change its settings"
-                            onclick={self.on_click(ToolIntent::OpenSlideRun(index))}
-                        >
-                            { "Edit the run" }
-                        </button>
-                    }
-                    { icon_button(
-                        "↑",
-                        "Move # up",
-                        Edit::Swap(index, index.saturating_sub(1)),
-                        0 < index,
-                    ) }
-                    { icon_button(
-                        "↓",
-                        "Move # down",
-                        Edit::Swap(index, index + 1),
-                        index + 1 < self.draft.copy.deck.slides.len(),
-                    ) }
-                    { icon_button("✕", "Remove #", Edit::Remove(index), true) }
                 </div>
-                if is_open { <div class="deck-slide-fields">{ self.fields(index, slide) }</div> }
-            </li>
+                <><div {key} class="deck-fields">{ body }</div></>
+            </section>
         }
     }
 
-    fn icon_button(&self, icon: &'static str, label: String, edit: Edit, enabled: Enabled) -> Html {
-        html! {
-            <button
-                type="button"
-                class="button sign"
-                aria-label={label.clone()}
-                title={label}
-                disabled={enabled == Enabled::No}
-                onclick={self.on_click(ToolIntent::EditDeck(edit))}
-            >
-                { icon }
-            </button>
-        }
+    /// The ways to add a slide.
+    fn additions(&self, workspace: &Workspace, cards: ByAddress<Vec<Card>>) -> Html {
+        let on_screen = match (workspace.edited_index(), &workspace.deck) {
+            (Some(index), _) => Some(format!("A copy of slide {}", index + 1)),
+            // The run behind a title card is not on screen.
+            (None, Some(deck)) if deck.card().is_some() => None,
+            (None, Some(deck)) if deck.is_own && !workspace.is_off_script() => None,
+            (None, Some(_) | None) => Some("The run on screen".to_owned()),
+        };
+        let intent = self.intent;
+        let add_card = ToolIntent::EditDeck(Edit::AddCard);
+        let body = html! {
+            <>
+                <div class="button-row">
+                    { tool_button("deck-add-card", "A title card", add_card, intent) }
+                    { tool_button("deck-add-run", "A new run…", ToolIntent::AddNewRun, intent) }
+                    if let Some(label) = on_screen {
+                        <button
+                            type="button"
+                            id="deck-add-open"
+                            class="button"
+                            onclick={on_action(ToolAction::AddToDeck, intent)}
+                        >
+                            { label }
+                        </button>
+                    }
+                </div>
+                <SlideSearch {cards} {intent} />
+            </>
+        };
+        self.side("Add a slide", Html::default(), "add".to_owned(), body)
+    }
+
+    /// The buttons and the fields of the selected slide.
+    fn slide(&self, index: usize) -> Html {
+        let slides = &self.draft.copy.deck.slides;
+        let Some(slide) = slides.get(index) else { return Html::default() };
+        let move_button = |id, icon, label, to: usize| {
+            html! {
+                <button
+                    type="button"
+                    {id}
+                    class="button sign"
+                    aria-label={label}
+                    title={label}
+                    data-repeats=""
+                    aria-disabled={(to == index).then_some("true")}
+                    onclick={self.on_click(ToolIntent::EditDeck(Edit::Move { from: index, to }))}
+                >
+                    { icon }
+                </button>
+            }
+        };
+        let (earlier, later) = (index.saturating_sub(1), (index + 1).min(slides.len() - 1));
+        let open = ToolIntent::OpenSlideRun(index);
+        let remove = ToolIntent::EditDeck(Edit::Remove(index));
+        let buttons = html! {
+            <>
+                if !matches!(slide.content, Content::Card(_)) {
+                    { tool_button("slide-open", "Edit the run", open, self.intent) }
+                }
+                { move_button("slide-earlier", "←", "Move it earlier", earlier) }
+                { move_button("slide-later", "→", "Move it later", later) }
+                { tool_button("slide-remove", "Remove", remove, self.intent) }
+            </>
+        };
+        let heading = format!("Slide {}", index + 1);
+        self.side(&heading, buttons, heading.clone(), self.fields(index, slide))
     }
 
     fn fields(&self, index: usize, slide: &Slide) -> Html {
@@ -358,20 +363,6 @@ impl Form<'_> {
         }
     }
 
-    fn edit_button(&self, id: &'static str, label: &str, edit: Edit, enabled: Enabled) -> Html {
-        html! {
-            <button
-                type="button"
-                {id}
-                class="button"
-                disabled={enabled == Enabled::No}
-                onclick={self.on_click(ToolIntent::EditDeck(edit))}
-            >
-                { label }
-            </button>
-        }
-    }
-
     fn on_click(&self, intent: ToolIntent) -> Callback<MouseEvent> {
         self.intent.reform(move |_| Intent::Tool(intent.clone()))
     }
@@ -379,6 +370,16 @@ impl Form<'_> {
     fn on_text(&self, field: Field) -> Callback<String> {
         self.intent.reform(move |text| set_text(field, text))
     }
+}
+
+fn tool_button(
+    id: impl Into<AttrValue>,
+    label: &str,
+    pressed: ToolIntent,
+    intent: &Callback<Intent>,
+) -> Html {
+    let onclick = intent.reform(move |_| Intent::Tool(pressed.clone()));
+    html! { <button type="button" id={id.into()} class="button" {onclick}>{ label }</button> }
 }
 
 fn set_text(field: Field, text: String) -> Intent {

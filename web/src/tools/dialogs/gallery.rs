@@ -8,6 +8,7 @@ mod lessons;
 mod results;
 mod scenarios;
 mod search;
+mod slide_search;
 
 use std::cell::OnceCell;
 use std::ops::Range;
@@ -21,6 +22,7 @@ use yew::{
 use self::index::{Index, Results};
 pub(super) use self::lessons::Lesson;
 use self::scenarios::Scenarios;
+pub(super) use self::slide_search::SlideSearch;
 use super::frame::BODY_ID;
 use super::thumbnail::Card;
 use crate::base::ByAddress;

@@ -6,6 +6,7 @@ use run_format::Arrangement;
 use run_format::deck::Deck;
 use yew::{Callback, Html};
 
+use super::deck_editor::{start_new_run, system_of_new_run};
 use super::{DeckDraft, Dialog, Dialogs, Shelf};
 use crate::tools::export;
 use crate::ui::effect::{Effect, Effects};
@@ -20,6 +21,7 @@ struct ToolHandlers {
     perform: fn(&mut Dialogs, ToolAction, &mut Workspace, &mut Effects),
     handle: fn(&mut Dialogs, ToolIntent, &mut Workspace, &Theme, &mut Effects),
     open_talk: fn(&mut Dialogs, &mut Workspace, &mut Effects),
+    offer_new_talk: fn(&mut Dialogs, &mut Effects),
     sync_talk: fn(&mut Dialogs, &mut Workspace, &mut Effects),
     reload_talk: fn(&mut Dialogs, &mut Effects),
     talk: fn(&DeckDraft) -> Deck,
@@ -36,6 +38,7 @@ fn tool_handlers() -> ToolHandlers {
                 perform: Dialogs::perform_in_part,
                 handle: Dialogs::handle_in_part,
                 open_talk: Dialogs::open_talk,
+                offer_new_talk: Dialogs::offer_new_talk,
                 sync_talk: Dialogs::sync_talk_in_part,
                 reload_talk: Dialogs::reload_talk,
                 talk: DeckDraft::normalized,
@@ -73,6 +76,7 @@ impl Dialogs {
             DialogAction::Overview | DialogAction::DeckEditor => {
                 (tool_handlers().open_talk)(self, workspace, fx);
             }
+            DialogAction::NewTalk => (tool_handlers().offer_new_talk)(self, fx),
             DialogAction::Rename => {
                 fx.push(Effect::Notify(None));
                 // The context menu may have had the focus.
@@ -268,17 +272,18 @@ impl Dialogs {
             }
             ToolIntent::EditDeck(edit) => self.deck.edit_in_form(edit, workspace, fx),
             ToolIntent::DeckVersion(intent) => self.handle_deck_version(intent, fx),
-            ToolIntent::ExpandSlide(index) => {
-                // A playing run renders the page again, which would reset a time that is being typed.
-                workspace.session.pause(fx);
-                self.deck.toggle_expanded(index);
-            }
+            ToolIntent::SelectSlide(index) => self.select_slide(index, workspace, fx),
+            ToolIntent::OfferSlides => self.deck.offer_slides(fx),
+            ToolIntent::AddScenario(index) => self.deck.add_scenario(index, fx),
+            ToolIntent::AddLessonSlide(deck, index) => self.deck.add_lesson_slide(deck, index, fx),
+            ToolIntent::StartTalk(start) => self.deck.start(start, workspace, fx),
             ToolIntent::EditCaption => self.edit_caption(workspace, fx),
             ToolIntent::OpenSlideRun(index) => self.edit_run(index, workspace, fx),
             ToolIntent::ContinueSlide => self.deck.continue_slide(workspace, fx),
             ToolIntent::KeepChange => self.deck.keep_change(workspace, fx),
             ToolIntent::AddNewRun => {
-                super::deck_editor::start_new_run(&self.deck.normalized(), workspace, fx);
+                let system = system_of_new_run(workspace).name;
+                start_new_run(system, &self.deck.normalized(), workspace, fx);
             }
             ToolIntent::EditPause(edit) => self.pause.edit(edit),
             ToolIntent::AddPause => self.add_pause(workspace, fx),

@@ -50,8 +50,9 @@ pub(super) struct ThumbnailProps {
 #[function_component]
 pub(super) fn Thumbnail(props: &ThumbnailProps) -> Html {
     let (node, redraw, pending) = (use_node_ref(), use_force_update(), use_mut_ref(|| None));
-    let (cards, node_ref) = (props.cards.clone(), node.clone());
-    use_effect_with(props.index, move |&index| {
+    let node_ref = node.clone();
+    use_effect_with((props.cards.clone(), props.index), move |(cards, index)| {
+        let (cards, index) = (cards.clone(), *index);
         let is_missing = cards[index].thumbnail.get().is_none();
         let render = Callback::from(move |()| {
             cards[index].thumbnail.get_or_init(|| draw(&cards[index].scenario));

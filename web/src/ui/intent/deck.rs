@@ -1,5 +1,6 @@
 //! User input about decks.
 
+use catalog::decks::BuiltIn;
 use serde::{Deserialize, Serialize};
 
 /// An input about a deck.
@@ -21,12 +22,25 @@ pub(crate) enum DeckIntent {
     MoveSlider(usize),
 }
 
+/// What a new talk begins with.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum TalkStart {
+    Lesson(&'static BuiltIn),
+    /// The playground of the system with this name.
+    Playground(&'static str),
+    Empty,
+}
+
 /// A change to the user's deck.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Edit {
     /// Appends a title card.
     AddCard,
-    Swap(usize, usize),
+    /// Moves a slide, so that it has the index `to`.
+    Move {
+        from: usize,
+        to: usize,
+    },
     Remove(usize),
     /// Drops a stop of a slide, or keeps it again. The second number is its tile in the editor.
     ToggleStop(usize, usize),
@@ -34,8 +48,6 @@ pub(crate) enum Edit {
     ConfirmStop(usize, usize),
     /// Sets a field to this text.
     SetText(Field, String),
-    /// Starts an empty deck.
-    Clear,
     /// Reverts the last change.
     Undo,
     Redo,

@@ -1,10 +1,11 @@
 //! User input that opens a dialog, or comes from one.
 
+use catalog::decks::BuiltIn;
 use catalog::experiment::ExperimentRequest;
 use catalog::model_check::ModelCheckRequest;
 use run_format::deck::Deck;
 
-use super::deck::{Edit, PauseEdit};
+use super::deck::{Edit, PauseEdit, TalkStart};
 use super::diagram::DiagramFile;
 use super::version::VersionIntent;
 
@@ -23,6 +24,7 @@ pub(crate) enum DialogAction {
     Exercises,
     Overview,
     DeckEditor,
+    NewTalk,
     Share,
     QrCode,
     AddPause,
@@ -108,8 +110,15 @@ pub(crate) enum ToolIntent {
     EditDeck(Edit),
     /// Acts on another version of the user's deck.
     DeckVersion(VersionIntent),
-    /// Shows or hides the fields of a slide of the user's deck.
-    ExpandSlide(usize),
+    /// Shows the fields of a slide of the user's deck, or only its grid.
+    SelectSlide(Option<usize>),
+    /// Shows the ways to add a slide.
+    OfferSlides,
+    /// Appends a scenario by its index in the gallery.
+    AddScenario(usize),
+    /// Appends the slide of a lesson that has this index.
+    AddLessonSlide(&'static BuiltIn, usize),
+    StartTalk(TalkStart),
     /// Opens the editor at the text of the stop on screen.
     EditCaption,
     /// Opens the run of a slide of the user's deck.

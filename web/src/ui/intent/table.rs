@@ -191,6 +191,7 @@ table! {
     Dialog(DialogAction::AddPause) => row("add-pause", "Add a stop here", "Add a caption, a question or a challenge at this moment", &[shift("p")]).in_section(HelpSection::Decks),
     Tool(ToolAction::AddToDeck) => row("add-to-deck", "Add to a talk", "Make the run on screen a slide of your talk", &[shift("a")]).in_section(HelpSection::Decks),
     Dialog(DialogAction::DeckEditor) => row("deck-editor", "Your talk", "Make a talk: add, edit, present and send its slides", &[shift("e")]).in_section(HelpSection::Decks),
+    Dialog(DialogAction::NewTalk) => row("new-talk", "Start a new talk", "Start another talk; your present one is kept", &[]).in_section(HelpSection::Decks),
     Tool(ToolAction::PresentDraft) => row("present-draft", "Present", "Present your talk from its first slide", &[]).in_section(HelpSection::Decks),
     Export(ExportAction::CopyDeckLink) => row("copy-deck", "Copy link", "Copy the link to all slides", &[]).in_section(HelpSection::Decks),
     Export(ExportAction::SaveDeck) => row("save-deck", "Save as file", "Save all slides as a TOML file, with their speaker notes", &[]).in_section(HelpSection::Decks),

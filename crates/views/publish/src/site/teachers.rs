@@ -70,7 +70,7 @@ fn make(addresses: &Addresses) -> Markup {
             h2 { "Make your own" }
             ol {
                 li {
-                    "Press " b { "Add a new run" } ", click a node and crash it. "
+                    "Choose a playground, click a node and crash it, and press " b { "Add to a talk" } ". "
                     "Each consequence becomes a stop of the slide, with a caption."
                 }
                 li { "Press " b { "All slides" } " to reword the stops, and to add notes, title cards and more runs." }

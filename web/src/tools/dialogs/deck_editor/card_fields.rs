@@ -6,6 +6,7 @@ use run_format::deck::{Card, Content, Deck, Slide, StopRef};
 use yew::{Callback, Event, Html, Properties, function_component, html, use_memo};
 
 use super::Form;
+use super::options::{list, option};
 use crate::ui::intent::Field;
 
 /// The value of the choice "Automatic". No slide has it as its id.
@@ -44,31 +45,23 @@ impl Form<'_> {
         for (other, (slide, id)) in deck.slides.iter().zip(deck.ids()).enumerate() {
             if !matches!(slide.content, Content::Card(_)) {
                 let label = format!("{}. {}", other + 1, decks::title(slide));
-                options.push(option(&id, label, chosen));
+                options.push(option(&id, &label, chosen));
             }
         }
         if let Some(StopRef { slide, .. }) = picture.filter(|_| source.is_none()) {
-            options.push(option(slide, format!("“{slide}”, which is gone"), chosen));
+            options.push(option(slide, &format!("“{slide}”, which is gone"), chosen));
         }
         if options.is_empty() {
             return Html::default();
         }
         if index == 0 {
-            options.insert(0, option(COVER, "Automatic".to_owned(), chosen));
+            options.insert(0, option(COVER, "Automatic", chosen));
         }
+        options.insert(0, option("", "None", chosen));
+        let onchange = self.on_change(Field::Picture(index));
         html! {
             <>
-                <label class="form-field wide">
-                    { "Picture from the slide" }
-                    <select
-                        class="field"
-                        id="slide-picture"
-                        onchange={self.on_change(Field::Picture(index))}
-                    >
-                        { option("", "None".to_owned(), chosen) }
-                        { for options }
-                    </select>
-                </label>
+                { list("slide-picture", "Picture from the slide", options, onchange) }
                 if let Some((picture, source)) = picture.zip(source) {
                     <StopField
                         slide={deck.slides[source].clone()}
@@ -79,13 +72,6 @@ impl Form<'_> {
             </>
         }
     }
-}
-
-fn option(value: &str, label: String, chosen: &str) -> Html {
-    let selected = value == chosen;
-    // A browser ignores `selected` on an option that the user has chosen before, as after Undo.
-    let key = format!("{value} {selected}");
-    html! { <option {key} value={value.to_owned()} {selected}>{ label }</option> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -106,16 +92,9 @@ fn StopField(StopFieldProps { slide, stop, onchange }: &StopFieldProps) -> Html 
         stops.push((*stop, "This stop is gone".to_owned()));
     }
     let choice = |(number, text): (usize, String)| {
-        option(&number.to_string(), format!("{number}. {text}"), &stop.to_string())
+        option(&number.to_string(), &format!("{number}. {text}"), &stop.to_string())
     };
-    html! {
-        <label class="form-field wide">
-            { "At its stop" }
-            <select class="field" id="slide-picture-stop" {onchange}>
-                { for stops.into_iter().map(choice) }
-            </select>
-        </label>
-    }
+    list("slide-picture-stop", "At its stop", stops.into_iter().map(choice), onchange.clone())
 }
 
 #[derive(Properties, PartialEq)]
@@ -233,7 +212,7 @@ mod tests {
         draft.edit(Edit::AddCard, fx);
         let choose = |text: &str| Edit::SetText(Field::Picture(0), text.to_owned());
         for (edit, has_cover) in [
-            (Edit::Swap(1, 0), false),
+            (Edit::Move { from: 1, to: 0 }, false),
             (choose(COVER), true),
             (choose(""), false),
             (Edit::SetText(Field::Rows(0), "a".to_owned()), false),
@@ -255,7 +234,7 @@ mod tests {
         for (edit, source) in [
             (set(Field::Picture(0), "duel-2"), Some(2)),
             (set(Field::PictureStop(0), "2"), Some(2)),
-            (Edit::Swap(1, 2), Some(1)),
+            (Edit::Move { from: 1, to: 2 }, Some(1)),
             (set(Field::Id(1), "mine"), Some(1)),
             (Edit::Remove(1), None),
             (Edit::Undo, Some(1)),

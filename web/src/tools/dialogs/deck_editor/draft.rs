@@ -28,8 +28,9 @@ const LOSS_QUESTION: &str = "The browser's storage is full or denied, so your pr
 pub(crate) struct DeckDraft<S = StorageArea> {
     pub(super) copy: WorkingCopy,
     pub(super) undo_stack: UndoStack<S>,
+    pub(crate) panel: Panel,
     /// The slide whose fields are shown.
-    pub(super) expanded: Option<usize>,
+    pub(super) selected: Option<usize>,
     /// The stops of that slide, if it has a run.
     pub(super) row: Option<StopRow>,
     /// Whether storing the latest version failed.
@@ -40,6 +41,18 @@ pub(crate) struct DeckDraft<S = StorageArea> {
     typing: Option<Field>,
     shared: SharedDraft,
     store: S,
+}
+
+/// What the editor offers.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Panel {
+    /// The grid, and the fields of the selected slide.
+    #[default]
+    Slides,
+    /// The grid, and the ways to add a slide.
+    Add,
+    /// The choice of what a new talk begins with.
+    Start,
 }
 
 /// How a new version of the draft relates to the previous one.
@@ -55,9 +68,20 @@ impl<S: Store> DeckDraft<S> {
     /// An empty draft. [`Self::reload`] reads the stored one.
     pub(crate) fn new(store: S, tab_store: S) -> Self {
         let undo_stack = UndoStack::new(tab_store);
-        let (copy, expanded, row, is_unsaved, notes_in_link, typing) = Default::default();
+        let (copy, panel, selected, row, is_unsaved, notes_in_link, typing) = Default::default();
         let shared = SharedDraft::new(KEY, String::new());
-        Self { copy, undo_stack, expanded, row, is_unsaved, notes_in_link, typing, shared, store }
+        Self {
+            copy,
+            undo_stack,
+            panel,
+            selected,
+            row,
+            is_unsaved,
+            notes_in_link,
+            typing,
+            shared,
+            store,
+        }
     }
 
     /// Reads the stored draft, which another tab may have changed.
@@ -85,7 +109,7 @@ impl<S: Store> DeckDraft<S> {
     ) {
         match deck::read(&file) {
             Ok(deck) => {
-                self.expanded.take_if(|index| deck.slides.len() <= *index);
+                self.selected.take_if(|index| deck.slides.len() <= *index);
                 let previous = std::mem::replace(&mut self.copy, deck.into());
                 self.typing = None;
                 if revision == Revision::Replacement {
@@ -94,7 +118,7 @@ impl<S: Store> DeckDraft<S> {
                     self.undo_stack.push(previous);
                     self.undo_stack.set_current(&file);
                 }
-                self.play_expanded();
+                self.play_selected();
             }
             Err(error) => {
                 editor.replace(file);
@@ -119,29 +143,40 @@ impl<S: Store> DeckDraft<S> {
                 {
                     fx.notify("The browser's storage is full. Discard a draft first");
                 } else {
-                    (self.expanded, self.is_unsaved) = (None, false);
+                    (self.selected, self.is_unsaved) = (None, false);
                     self.load_file(file.to_string(), Revision::Replacement, editor, fx);
+                    self.show_slides();
                 }
             }
         }
         fx.push(Effect::FocusAfterRender("deck-title"));
     }
 
-    pub(crate) fn toggle_expanded(&mut self, index: usize) {
-        self.expanded = (self.expanded != Some(index)).then_some(index);
-        self.play_expanded();
+    /// Shows the grid. An empty one comes with the ways to fill it.
+    pub(crate) fn show_slides(&mut self) {
+        self.panel = if self.copy.deck.slides.is_empty() { Panel::Add } else { Panel::Slides };
     }
 
-    /// Expands a slide, and returns the tile of the stop that has this number in its run.
-    pub(crate) fn expand_at_stop(&mut self, index: usize, number: usize) -> Option<usize> {
-        self.expanded = Some(index);
-        self.play_expanded();
+    pub(crate) fn offer_slides(&mut self, fx: &mut Effects) {
+        self.select(None);
+        self.panel = Panel::Add;
+        fx.push(Effect::FocusEditor("slide-search".to_owned()));
+    }
+
+    pub(crate) fn select(&mut self, index: Option<usize>) {
+        (self.panel, self.selected) = (Panel::Slides, index);
+        self.play_selected();
+    }
+
+    /// Selects a slide, and returns the tile of the stop that has this number in its run.
+    pub(crate) fn select_at_stop(&mut self, index: usize, number: usize) -> Option<usize> {
+        self.select(Some(index));
         let fates = self.row.as_ref()?.fates(&self.copy.stops[index], 0);
         (0..fates.len()).filter(|tile| fates[*tile].is_kept()).nth(number.saturating_sub(1))
     }
 
-    fn play_expanded(&mut self) {
-        let slide = self.expanded.and_then(|index| self.copy.with_all_stops(index));
+    fn play_selected(&mut self) {
+        let slide = self.selected.and_then(|index| self.copy.with_all_stops(index));
         self.row = slide.as_ref().and_then(StopRow::of);
     }
 
@@ -159,25 +194,24 @@ impl<S: Store> DeckDraft<S> {
                 let version = self.undo_stack.redo(&self.copy);
                 return self.return_to(version.ok_or("Nothing to redo"), fx);
             }
-            Edit::Clear => {
-                (copy, revision, self.expanded) =
-                    (WorkingCopy::default(), Revision::Replacement, None);
-            }
             Edit::AddCard => {
-                self.expanded = Some(count);
+                (self.panel, self.selected) = (Panel::Slides, Some(count));
                 copy.push(Content::Card(Card::default()).into());
                 fx.push(Effect::FocusAfterRender("slide-title"));
             }
-            Edit::Swap(a, b) if a.max(b) < count => {
-                copy.swap(a, b);
-                self.expanded = None;
+            Edit::Move { from, to } if from != to && from.max(to) < count => {
+                copy.move_slide(from, to);
+                self.selected = self.selected.map(|index| match after_removal(index, from) {
+                    Some(index) => index + usize::from(to <= index),
+                    None => to,
+                });
             }
             Edit::Remove(index) if index < count => {
                 copy.remove(index);
                 fx.notify(format!("Slide {} is removed. Undo (Ctrl+Z) brings it back", index + 1));
-                self.expanded = None;
+                self.selected = self.selected.and_then(|selected| after_removal(selected, index));
             }
-            Edit::Swap(..) | Edit::Remove(_) => return,
+            Edit::Move { .. } | Edit::Remove(_) => return,
             Edit::ToggleStop(index, tile) => match self.claim_stop(&mut copy, index, tile) {
                 Ok(action) => copy.stops[index].toggle(action),
                 Err(error) => return refuse(&error, index, fx),
@@ -205,14 +239,14 @@ impl<S: Store> DeckDraft<S> {
         self.commit(copy, revision, fx);
     }
 
-    /// The index of the action for a tile of the expanded slide: see [`claim_stop`].
+    /// The index of the action for a tile of the selected slide: see [`claim_stop`].
     fn claim_stop(
         &self,
         copy: &mut WorkingCopy,
         index: usize,
         tile: usize,
     ) -> Result<usize, String> {
-        let row = self.row.as_ref().filter(|_| self.expanded == Some(index));
+        let row = self.row.as_ref().filter(|_| self.selected == Some(index));
         claim_stop(copy, index, row.ok_or("the slide is not open")?, tile)
     }
 
@@ -246,14 +280,25 @@ impl<S: Store> DeckDraft<S> {
         self.commit(copy, Revision::Edit, fx).then_some(self.copy.deck.slides.len())
     }
 
-    pub(crate) fn replace(&mut self, deck: Deck, fx: &mut Effects) {
-        self.commit(deck.into(), Revision::Replacement, fx);
+    /// Makes an unrelated deck the draft. Returns whether it did.
+    pub(crate) fn replace(&mut self, deck: Deck, fx: &mut Effects) -> bool {
+        let has_work = !self.file_to_keep().is_empty();
+        if !self.commit(deck.into(), Revision::Replacement, fx) {
+            return false;
+        }
+        self.selected = None;
+        self.show_slides();
+        if has_work && !self.is_unsaved {
+            fx.notify("Your earlier talk is kept under “Other drafts”, below the slides");
+        }
+        true
     }
 
     /// Takes a deck from the text editor. It counts as an edit if its title is unchanged.
     pub(crate) fn import(&mut self, deck: Deck, fx: &mut Effects) {
         let is_edit = !deck.title.is_empty() && deck.title == self.copy.deck.title;
         self.commit(deck.into(), if is_edit { Revision::Edit } else { Revision::Replacement }, fx);
+        self.select(None);
     }
 
     /// Makes the result of Undo or Redo the draft, or says why there is none.
@@ -266,10 +311,10 @@ impl<S: Store> DeckDraft<S> {
             (deck.ids(), sliders)
         };
         if fields(&copy.deck) != fields(&self.copy.deck) {
-            self.expanded = None;
+            self.selected = None;
         }
         self.save(copy, Revision::Edit, fx);
-        self.play_expanded();
+        self.play_selected();
     }
 
     /// Makes this deck the draft unless it exceeds a limit of the format. Returns whether it did.
@@ -302,7 +347,7 @@ impl<S: Store> DeckDraft<S> {
         self.typing = typing;
         self.save(copy, revision, fx);
         if !keeps_stops {
-            self.play_expanded();
+            self.play_selected();
         }
         true
     }
@@ -350,17 +395,24 @@ impl<S: Store> DeckDraft<S> {
     }
 
     pub(super) fn other_versions(&self) -> Vec<Version> {
-        let describe = |Deck { title, slides, .. }| {
-            let (title, count) = (if title.is_empty() { "Untitled" } else { &title }, slides.len());
-            format!("“{title}”, {count} {}", if count == 1 { "slide" } else { "slides" })
-        };
         let version = |file: String| {
-            let label =
-                deck::read(&file).map_or_else(|_| "A talk with errors".to_owned(), describe);
+            let label = deck::read(&file)
+                .map_or_else(|_| "A talk with errors".to_owned(), |deck| describe(&deck));
             Version { label, text: file.into() }
         };
         self.shared.other_versions(&self.store).into_iter().map(version).collect()
     }
+}
+
+/// The title and the size of a talk.
+pub(super) fn describe(Deck { title, slides, .. }: &Deck) -> String {
+    let (title, count) = (if title.is_empty() { "Untitled" } else { title }, slides.len());
+    format!("“{title}”, {count} {}", if count == 1 { "slide" } else { "slides" })
+}
+
+/// The index that a slide has after a removal, unless it is the removed one.
+fn after_removal(index: usize, removed: usize) -> Option<usize> {
+    (index != removed).then(|| index - usize::from(removed < index))
 }
 
 fn refuse(error: &str, slide: usize, fx: &mut Effects) {
@@ -474,12 +526,12 @@ mod tests {
         }
     }
 
-    /// A draft whose only slide is a built-in scenario, and is expanded.
+    /// A draft whose only slide is a built-in scenario, and is selected.
     fn scenario_draft() -> DeckDraft<MemoryStore> {
         let mut draft = empty_draft();
         let deck = deck::read("deck = 1\n[[slide]]\nscenario = \"duel\"").unwrap();
         draft.replace(deck, &mut Effects::default());
-        draft.toggle_expanded(0);
+        draft.select(Some(0));
         draft
     }
 
@@ -511,7 +563,7 @@ mod tests {
         apply(&mut draft, [typed("My"), typed("My\nwords ")]);
         assert_eq!(stored_stops(&draft)[0], "My words");
         apply(&mut draft, [Edit::Undo]);
-        assert_eq!((draft.normalized(), draft.expanded), (original, Some(0)));
+        assert_eq!((draft.normalized(), draft.selected), (original, Some(0)));
     }
 
     #[test]
@@ -523,13 +575,5 @@ mod tests {
             apply(&mut draft, [Edit::SetText(Field::Start(0), text.to_owned())]);
             assert_eq!(draft.normalized().slides[0].start_us, start_us, "{text}");
         }
-    }
-
-    #[test]
-    fn cleared_deck_can_be_restored() {
-        let mut draft = empty_draft();
-        apply(&mut draft, [Edit::AddCard, Edit::Clear]);
-        assert!(draft.copy.deck.slides.is_empty());
-        assert_eq!(draft.other_versions()[0].label, "“Untitled”, 1 slide");
     }
 }

@@ -1,5 +1,7 @@
 //! The fields of a slide that are checked as a whole: its id, figure, view, slider and strip.
 
+use std::iter::once;
+
 use catalog::decks::slider::{self, SliderRuns};
 use run_format::Arrangement;
 use run_format::deck::{Card, ConceptFigure, Slide, Slider, StripLane};
@@ -23,53 +25,30 @@ impl Form<'_> {
     }
 
     pub(super) fn figure_field(&self, index: usize, card: &Card) -> Html {
-        let option = |figure: Option<ConceptFigure>| {
-            let label = match figure {
-                None => "None",
-                Some(ConceptFigure::QuorumIntersection) => "Quorum intersection",
-                Some(ConceptFigure::ByzantineQuorums) => "Byzantine quorums: 3f + 1",
-                Some(ConceptFigure::RaftRoles) => "The roles of Raft",
-            };
-            let value = figure.map_or("", ConceptFigure::name);
-            html! { <option {value} selected={card.figure == figure}>{ label }</option> }
+        let label = |figure| match figure {
+            ConceptFigure::QuorumIntersection => "Quorum intersection",
+            ConceptFigure::ByzantineQuorums => "Byzantine quorums: 3f + 1",
+            ConceptFigure::RaftRoles => "The roles of Raft",
         };
-        html! {
-            <label class="form-field wide">
-                { "Figure" }
-                <select
-                    class="field"
-                    id="slide-figure"
-                    onchange={self.on_change(Field::Figure(index))}
-                >
-                    { option(None) }
-                    { for ConceptFigure::ALL.map(Some).map(option) }
-                </select>
-            </label>
-        }
+        let chosen = card.figure.map_or("", ConceptFigure::name);
+        let figures = ConceptFigure::ALL.map(|figure| option(figure.name(), label(figure), chosen));
+        let options = once(option("", "None", chosen)).chain(figures);
+        list("slide-figure", "Figure", options, self.on_change(Field::Figure(index)))
     }
 
     pub(super) fn view_field(&self, index: usize, slide: &Slide) -> Html {
-        let option = |view: Option<Arrangement>| {
-            let name = view.map_or("default", Arrangement::name);
-            html! { <option value={name} selected={slide.view == view}>{ name }</option> }
-        };
-        html! {
-            <label class="form-field wide">
-                { "View" }
-                <select class="field" id="slide-view" onchange={self.on_change(Field::View(index))}>
-                    { option(None) }
-                    { for Arrangement::ALL.map(Some).map(option) }
-                </select>
-            </label>
-        }
+        let chosen = slide.view.map_or("default", Arrangement::name);
+        let names = once("default").chain(Arrangement::ALL.map(Arrangement::name));
+        let options = names.map(|name| option(name, name, chosen));
+        list("slide-view", "View", options, self.on_change(Field::View(index)))
     }
 
     pub(super) fn slider_fields(&self, index: usize, slide: &Slide) -> Html {
-        let current = slide.slider.as_ref().map_or("", |slider| &slider.setting);
-        let option = |key: String, label: String| {
-            let selected = key == current;
-            html! { <option value={key} {selected}>{ label }</option> }
-        };
+        let chosen = slide.slider.as_ref().map_or("", |slider| &slider.setting);
+        let settings = slider::settings(slide);
+        let options = once(option("", "None", chosen))
+            .chain(settings.iter().map(|form| option(&form.key, &form.label, chosen)));
+        let onchange = self.on_change(Field::SliderSetting(index));
         // A new setting replaces the field, and with it the text that was typed for the old one.
         let values = slide.slider.iter().map(|Slider { setting, values }| {
             html! {
@@ -82,60 +61,48 @@ impl Form<'_> {
                 </label>
             }
         });
-        html! {
-            <>
-                <label class="form-field wide">
-                    { "Slider" }
-                    <select
-                        class="field"
-                        id="slide-setting"
-                        onchange={self.on_change(Field::SliderSetting(index))}
-                    >
-                        { option(String::new(), "None".to_owned()) }
-                        { for slider::settings(slide).into_iter().map(|form| {
-                            option(form.key, form.label)
-                        }) }
-                    </select>
-                </label>
-                { for values }
-            </>
-        }
+        html! { <>{ list("slide-setting", "Slider", options, onchange) }{ for values }</> }
     }
 
     pub(super) fn strip_field(&self, index: usize, slide: &Slide) -> Html {
-        let option = |lane: Option<StripLane>| {
-            let label = match lane {
-                None => "Only with a slider or a comparison",
-                Some(StripLane::Main) => "The main lane",
-                Some(StripLane::Leader) => "The leader",
-                Some(StripLane::Requests) => "The requests",
-                Some(StripLane::None) => "None",
-            };
-            html! {
-                <option value={lane.map_or("", StripLane::name)} selected={slide.strip == lane}>
-                    { label }
-                </option>
-            }
+        let label = |lane| match lane {
+            StripLane::Main => "The main lane",
+            StripLane::Leader => "The leader",
+            StripLane::Requests => "The requests",
+            StripLane::None => "None",
         };
-        html! {
-            <label class="form-field wide">
-                { "Strip" }
-                <select
-                    class="field"
-                    id="slide-strip"
-                    onchange={self.on_change(Field::Strip(index))}
-                >
-                    { option(None) }
-                    { for StripLane::ALL.map(Some).map(option) }
-                </select>
-            </label>
-        }
+        let chosen = slide.strip.map_or("", StripLane::name);
+        let lanes = StripLane::ALL.map(|lane| option(lane.name(), label(lane), chosen));
+        let options = once(option("", "Only with a slider or a comparison", chosen)).chain(lanes);
+        list("slide-strip", "Strip", options, self.on_change(Field::Strip(index)))
     }
 
     /// Reports a field once it is complete, because a part of its text may be invalid.
     pub(super) fn on_change(&self, field: Field) -> Callback<Event> {
         self.intent.reform(move |event: Event| set_text(field, events::input_value(&event)))
     }
+}
+
+/// A drop-down list with its label.
+pub(super) fn list(
+    id: &str,
+    label: &str,
+    options: impl IntoIterator<Item = Html>,
+    onchange: Callback<Event>,
+) -> Html {
+    html! {
+        <label class="form-field wide">
+            { label }
+            <select class="field" id={id.to_owned()} {onchange}>{ for options }</select>
+        </label>
+    }
+}
+
+pub(super) fn option(value: &str, label: &str, chosen: &str) -> Html {
+    let selected = value == chosen;
+    // A browser ignores `selected` on an option that the user has chosen before, as after Undo.
+    let key = format!("{value} {selected}");
+    html! { <option {key} value={value.to_owned()} {selected}>{ label }</option> }
 }
 
 /// Gives a slide a slider for this setting, or none for an empty key.

@@ -59,11 +59,19 @@ impl<S: Store> DeckDraft<S> {
     /// Adds a slide after the edited one that starts where that ends, and goes on to edit it.
     pub(crate) fn continue_slide(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
         let Some(index) = workspace.edited_index() else { return };
-        let Some(next) = fx.report(continuation(&self.normalized().slides[index])) else { return };
+        let talk = self.normalized();
+        let Some(mut next) = fx.report(continuation(&talk.slides[index])) else { return };
+        // It still has the title of the slide before, and an id outlasts the title that it is from.
+        let (ids, mut count) = (talk.ids(), 1);
+        "continued".clone_into(&mut next.id);
+        while ids.contains(&next.id) {
+            count += 1;
+            next.id = format!("continued-{count}");
+        }
         let at_us = first_moment_us(&next);
         let mut copy = self.copy.clone();
         copy.insert(index + 1, next);
-        self.expanded = None;
+        self.selected = None;
         if self.commit(copy, Revision::Edit, fx) {
             self.open_run(index + 1, at_us, workspace, fx);
             // A fault that is entered on the way there would come before the start.
@@ -232,7 +240,7 @@ impl<S: Store> DeckDraft<S> {
         let revision =
             if is_typing { Revision::Typing(Field::Code(index)) } else { Revision::Edit };
         // Its row of stops would be played again for nobody.
-        self.expanded = None;
+        self.selected = None;
         if !self.commit(copy, revision, fx) {
             return false;
         }
@@ -291,10 +299,15 @@ fn seek_stop(number: usize, session: &mut Session, fx: &mut Effects) {
     }
 }
 
-/// Opens the playground, whose run "Add to a talk" makes a slide.
-pub(crate) fn start_new_run(talk: &Deck, workspace: &mut Workspace, fx: &mut Effects) {
+/// Opens the playground of a system, whose run "Add to a talk" makes a slide.
+pub(crate) fn start_new_run(
+    system: &str,
+    talk: &Deck,
+    workspace: &mut Workspace,
+    fx: &mut Effects,
+) {
     workspace.playgrounds.prepare_for(talk);
-    let result = workspace.open_playground(system_of_new_run(workspace).name, fx);
+    let result = workspace.open_playground(system, fx);
     if fx.report(result).is_some() {
         fx.notify(
             "Set up the cluster, and do what your slide should show. Then press “Add to a talk”",
@@ -303,7 +316,7 @@ pub(crate) fn start_new_run(talk: &Deck, workspace: &mut Workspace, fx: &mut Eff
 }
 
 /// The system on screen, unless that is the user's own node, which starts without any code.
-pub(super) fn system_of_new_run(workspace: &Workspace) -> System {
+pub(crate) fn system_of_new_run(workspace: &Workspace) -> System {
     let run = &workspace.pane().run;
     if run.program().is_some() { &catalog::DEFAULT_SYSTEM } else { run.system }
 }

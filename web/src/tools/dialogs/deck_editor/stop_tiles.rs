@@ -7,6 +7,7 @@ use run_format::duration::show_us;
 use view_model::Frame;
 use yew::{Html, Properties, classes, function_component, html};
 
+use super::options::{list, option};
 use super::stop_row::{Fate, StopRow, Tile};
 use super::{Form, set_text};
 use crate::base::ByAddress;
@@ -82,30 +83,16 @@ impl Form<'_> {
         let stops: Vec<(usize, usize)> =
             shown.map(|tile| (tile, row.number(tile, start_us))).collect();
         let marked = stops.iter().find(|(tile, _)| row.tiles[*tile].action.solution.reveals);
-        let Some(chosen) = marked.or(stops.last()) else { return Html::default() };
-        let option = |stop @ (tile, number): &(usize, usize)| {
-            let selected = stop == chosen;
+        let Some((chosen, _)) = marked.or(stops.last()) else { return Html::default() };
+        let options = stops.iter().map(|(tile, number)| {
             let caption = isolated_plain(&row.tiles[*tile].action.caption);
-            let label = format!("Stop {number}: {caption}");
-            // Once the user has chosen an option, only a new element follows Undo.
-            html! {
-                <option key={format!("{tile} {selected}")} value={tile.to_string()} {selected}>
-                    { label }
-                </option>
-            }
-        };
+            option(&tile.to_string(), &format!("Stop {number}: {caption}"), &chosen.to_string())
+        });
         let onchange = self.on_change(Field::Solution(index, question, SolutionField::AnswerAt));
-        html! {
-            <label class="form-field wide">
-                { "Show the answer at" }
-                <select class="field" id={format!("slide-stop-{question}-answer-at")} {onchange}>
-                    { for stops.iter().map(option) }
-                </select>
-            </label>
-        }
+        list(&format!("slide-stop-{question}-answer-at"), "Show the answer at", options, onchange)
     }
 
-    /// The stops of the expanded slide, its start, and the answers to its questions.
+    /// The stops of the selected slide, its start, and the answers to its questions.
     pub(super) fn stops(&self, index: usize, slide: &Slide) -> Html {
         let Some(row) = &self.draft.row else { return Html::default() };
         let fates = row.fates(&self.draft.copy.stops[index], slide.start_us);

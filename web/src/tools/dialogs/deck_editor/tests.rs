@@ -12,7 +12,7 @@ use super::stop_row::StopRow;
 use crate::test_support::{MemoryStore, install_engine, last_notice, workspace};
 use crate::tools::dialogs::editor::EditorState;
 use crate::ui::effect::Effects;
-use crate::ui::intent::{Edit, Field, NewStop, RunAction, ViewAction};
+use crate::ui::intent::{Edit, Field, NewStop, RunAction, TalkStart, ViewAction};
 use crate::workspace::{Destination, HistoryEntry, Restart, SlideStatus, Workspace};
 
 /// A tab of the browser, without a dialog.
@@ -142,7 +142,7 @@ fn pause_stays_before_the_fault_of_its_instant() {
     tab.pause(400, "All are up.");
     tab.page.session.inject("crash leader", &mut tab.fx);
     tab.sync();
-    tab.draft.toggle_expanded(1);
+    tab.draft.select(Some(1));
     tab.edit(Edit::SetText(Field::Stop(1, 2), "Reworded.".to_owned()));
     let tiles = StopRow::of(&tab.draft.normalized().slides[1]).unwrap().tiles;
     let faults = |tile: usize| tiles[tile].frame.as_ref().unwrap().faults.len();
@@ -172,7 +172,7 @@ fn run_opens_at_its_first_stop() {
 fn impossible_fault_is_named_with_its_stale_captions() {
     let mut tab = Tab::editing(&MemoryStore::default());
     tab.inject(500, "crash s5");
-    tab.draft.toggle_expanded(1);
+    tab.draft.select(Some(1));
     tab.edit(Edit::SetText(Field::Stop(1, 0), "Reworded.".to_owned()));
     tab.inject(400, "crash s5");
     let notice = last_notice(&tab.fx).unwrap();
@@ -211,7 +211,8 @@ fn another_system_goes_to_the_slide() {
 fn new_run_is_the_playground_of_any_system() {
     let mut tab = Tab::open(&MemoryStore::default());
     for (index, listing) in catalog::LISTINGS.iter().enumerate() {
-        super::start_new_run(&tab.draft.normalized(), &mut tab.page, &mut tab.fx);
+        let system = super::system_of_new_run(&tab.page).name;
+        super::start_new_run(system, &tab.draft.normalized(), &mut tab.page, &mut tab.fx);
         tab.page.open_system(listing.name, &mut tab.fx);
         tab.page.session.finish_seek(&mut tab.fx);
         assert!(tab.page.session.is_free(), "{}", listing.name);
@@ -225,7 +226,7 @@ fn new_run_is_the_playground_of_any_system() {
 #[test]
 fn edits_follow_the_slide() {
     let mut tab = Tab::editing(&MemoryStore::default());
-    tab.edit(Edit::Swap(0, 1));
+    tab.edit(Edit::Move { from: 0, to: 1 });
     tab.edit(Edit::SetText(Field::Title(0), "Renamed".to_owned()));
     tab.edit(Edit::SetText(Field::Id(0), "other".to_owned()));
     tab.inject(500, "crash s2");
@@ -405,15 +406,68 @@ fn reloaded_copy_of_a_lesson_needs_its_code() {
 fn reworded_caption_stays_and_is_marked_until_confirmed() {
     let mut tab = Tab::editing(&MemoryStore::default());
     tab.inject(400, "crash leader");
-    tab.draft.toggle_expanded(1);
+    tab.draft.select(Some(1));
     tab.edit(Edit::SetText(Field::Stop(1, 1), "Mine.".to_owned()));
     tab.inject(300, "isolate s2");
     assert_eq!(captions(&tab.draft.normalized(), 1), ["Mine."]);
     assert_eq!(tab.draft.copy.unchecked(1), 1);
 
-    tab.draft.toggle_expanded(1);
+    tab.draft.select(Some(1));
     let tiles = &tab.draft.row.as_ref().unwrap().tiles;
     let tile = tiles.iter().position(|tile| tile.action.authorship == Authorship::Unchecked);
     tab.edit(Edit::ConfirmStop(1, tile.unwrap()));
     assert_eq!(tab.draft.copy.unchecked(1), 0);
+}
+
+#[test]
+fn every_start_keeps_the_present_talk() {
+    let lesson = catalog::decks::built_in("zookeeper").unwrap();
+    for (start, slides) in [
+        (TalkStart::Lesson(lesson), lesson.deck().slides.len()),
+        (TalkStart::Playground("etcd"), 0),
+        (TalkStart::Empty, 0),
+    ] {
+        let mut tab = Tab::editing(&MemoryStore::default());
+        tab.draft.start(start, &mut tab.page, &mut tab.fx);
+        tab.sync();
+        assert_eq!(tab.draft.normalized().slides.len(), slides, "{start:?}");
+        assert_eq!(tab.draft.other_versions()[0].label, "“Untitled”, 2 slides", "{start:?}");
+        let is_in_playground = tab.page.pane().run.system.name == "etcd";
+        assert_eq!(is_in_playground, start == TalkStart::Playground("etcd"));
+    }
+}
+
+#[test]
+fn found_slides_can_be_added_twice() {
+    let mut tab = Tab::open(&MemoryStore::default());
+    let lesson = catalog::decks::built_in("zookeeper").unwrap();
+    for _ in 0..2 {
+        tab.draft.add_scenario(0, &mut tab.fx);
+        tab.draft.add_lesson_slide(lesson, 0, &mut tab.fx);
+        tab.draft.add_lesson_slide(lesson, 1, &mut tab.fx);
+    }
+    let talk = tab.draft.normalized();
+    assert_eq!((talk.slides.len(), catalog::decks::check(&talk)), (6, Ok(())));
+    assert_eq!(publish::card::warnings(&talk), [""; 0]);
+}
+
+#[test]
+fn selection_follows_its_slide() {
+    let mut tab = Tab::open(&MemoryStore::default());
+    for title in ["a", "b", "c"] {
+        tab.edit(Edit::AddCard);
+        tab.edit(Edit::SetText(Field::Title(tab.draft.selected.unwrap()), title.to_owned()));
+    }
+    for (edit, order, selected) in [
+        (Edit::Move { from: 0, to: 2 }, "bca", Some(1)),
+        (Edit::Move { from: 1, to: 0 }, "cba", Some(0)),
+        (Edit::Move { from: 2, to: 0 }, "acb", Some(1)),
+        (Edit::Move { from: 2, to: 3 }, "acb", Some(1)),
+        (Edit::Remove(0), "cb", Some(0)),
+        (Edit::Remove(0), "b", None),
+    ] {
+        tab.edit(edit);
+        let ids = tab.draft.normalized().ids().concat();
+        assert_eq!((ids.as_str(), tab.draft.selected), (order, selected));
+    }
 }

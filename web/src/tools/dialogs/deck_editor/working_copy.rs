@@ -56,10 +56,11 @@ impl WorkingCopy {
         self.stops[index..].rotate_right(1);
     }
 
-    pub(super) fn swap(&mut self, a: usize, b: usize) {
-        self.deck.slides.swap(a, b);
-        self.stops.swap(a, b);
-        if a != b && a.min(b) == 0 {
+    pub(super) fn move_slide(&mut self, from: usize, to: usize) {
+        let (slide, stops) = (self.deck.slides.remove(from), self.stops.remove(from));
+        self.deck.slides.insert(to, slide);
+        self.stops.insert(to, stops);
+        if from.min(to) == 0 {
             self.omit_cover();
         }
     }

@@ -198,6 +198,11 @@ fn continued_slide_follows_its_source_and_takes_no_notes() {
 }
 
 #[test]
+fn continued_slide_is_not_named_after_the_one_before() {
+    assert_eq!(outage().draft.normalized().ids(), ["etcd", "continued", "continued-2"]);
+}
+
+#[test]
 fn lessons_and_comparisons_continue_without_their_words() {
     for name in ["election", "five-instead-of-three", "duel"] {
         let mut tab = Tab::open(&MemoryStore::default());
@@ -279,7 +284,7 @@ fn stops_of_one_instant_keep_their_order() {
 fn answer_is_placed_at_a_stop() {
     let mut tab = two_leaders();
     let texts = tab.texts();
-    tab.draft.toggle_expanded(0);
+    tab.draft.select(Some(0));
     tab.edit(Edit::SetText(Field::Solution(0, 2, SolutionField::AnswerAt), "3".to_owned()));
     assert_eq!(tab.answer_stop(), texts[3]);
 }
@@ -466,8 +471,7 @@ fn edit_at_random(tab: &mut Tab, commands: &[&str], number: usize, rng: &mut Rng
         }
         1 => tab.add(&NewStop { question: format!("Why {number}?"), ..question(None) }),
         2 if tab.stops()[stop - 1].question.is_empty() => {
-            tab.draft.expanded = None;
-            tab.draft.toggle_expanded(0);
+            tab.draft.select(Some(0));
             tab.edit(Edit::SetText(Field::Stop(0, stop - 1), format!("Reworded {number}.")));
             return stop - 1;
         }
@@ -535,10 +539,10 @@ fn dropped_stop_keeps_its_number_and_comes_back() {
     let mut tab = Tab::with_new_run("raft");
     tab.enter("crash leader");
     let all = tab.texts();
-    tab.draft.toggle_expanded(0);
+    tab.draft.select(Some(0));
     tab.edit(Edit::ToggleStop(0, 1));
     assert_eq!(tab.texts().len(), all.len() - 1);
-    assert_eq!(tab.draft.expand_at_stop(0, 2), Some(2), "the second stop has the third tile");
+    assert_eq!(tab.draft.select_at_stop(0, 2), Some(2), "the second stop has the third tile");
     let row = tab.draft.row.as_ref().unwrap();
     assert!((0..all.len()).all(|tile| row.number(tile, 0) == tile + 1));
     tab.edit(Edit::ToggleStop(0, 1));
@@ -550,7 +554,8 @@ fn new_run_has_the_names_and_sizes_of_the_last_one() {
     let talk = "deck = 1\n[[slide]]\n\
                 run = { system = 'etcd', config = { servers = 5 }, names = { s1 = 'Dublin' } }";
     let mut tab = Tab::in_playground("raft");
-    super::super::start_new_run(&deck::read(talk).unwrap(), &mut tab.page, &mut tab.fx);
+    let system = super::super::system_of_new_run(&tab.page).name;
+    super::super::start_new_run(system, &deck::read(talk).unwrap(), &mut tab.page, &mut tab.fx);
     tab.page.open_system("etcd", &mut tab.fx);
     let simulation = &tab.page.pane().run.simulation;
     assert_eq!(simulation.names().get("s1"), Some("Dublin"));
