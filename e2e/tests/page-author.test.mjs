@@ -200,11 +200,11 @@ test("a talk begins with a choice, gets slides from a search, and outlasts the n
   assert.deepEqual(await axe(page), []);
   await page.click("#start-empty");
   await page.fill("#slide-search", "two leaders");
-  const scenario = page.locator("[aria-label=Scenarios] .gallery-card").first();
+  const scenario = page.locator(".deck-side .gallery-card:has-text('Scenario ·')").first();
   const titles = [await scenario.locator("b").textContent(), "A tree of znodes"];
   await scenario.click();
   await page.fill("#slide-search", titles[1]);
-  await page.click("[aria-label='Slides of lessons'] .gallery-card");
+  await page.click(".deck-side .gallery-card:has-text('ZooKeeper in 20 minutes')");
   await eventually.deepEqual(() => names(page), titles);
   await eventually.equal(() => page.locator(".slide-grid .thumbnail > svg").count(), 2);
   assert.deepEqual(await axe(page), []);

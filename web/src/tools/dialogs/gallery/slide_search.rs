@@ -1,12 +1,11 @@
 //! The search for a slide to add to the user's talk: a scenario, or a slide of a lesson.
 
-use std::cell::{LazyCell, OnceCell};
+use std::cell::OnceCell;
 
-use catalog::decks::{self, COURSE};
+use catalog::decks::{self, BuiltIn, COURSE};
 use run_format::deck::{Content, Deck};
 use yew::{Callback, Html, InputEvent, Properties, function_component, html, use_memo, use_state};
 
-use super::index::{Index, Kind};
 use super::search::{self, Document};
 use crate::base::ByAddress;
 use crate::ports::events;
@@ -14,10 +13,8 @@ use crate::tools::dialogs::slide_grid::thumbnail;
 use crate::tools::dialogs::thumbnail::{Card, Thumbnail};
 use crate::ui::intent::{Intent, ToolIntent};
 
-/// How many results of a kind are shown before "more".
-const BEST_MAX: usize = 6;
-/// The most slides of lessons that are offered. Each of them opens its run for its thumbnail.
-const SLIDES_MAX: usize = 24;
+/// Each result plays a run for its thumbnail.
+const RESULTS_MAX: usize = 30;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct SlideSearchProps {
@@ -25,84 +22,102 @@ pub(crate) struct SlideSearchProps {
     pub(crate) intent: Callback<Intent>,
 }
 
-/// The slides of all lessons.
-struct Course {
-    decks: Vec<Deck>,
-    slides: Vec<LessonSlide>,
-    /// One for each slide.
+/// All that can become a slide.
+struct Library {
+    cards: ByAddress<Vec<Card>>,
+    lessons: Vec<Deck>,
+    items: Vec<Item>,
+    /// One for each item.
     documents: Vec<Document>,
 }
 
-struct LessonSlide {
-    lesson: usize,
-    index: usize,
-    thumbnail: OnceCell<Html>,
+enum Item {
+    Scenario(usize),
+    Slide { lesson: usize, index: usize, picture: OnceCell<Html> },
 }
 
-impl Course {
-    fn read() -> Self {
-        let decks: Vec<Deck> = COURSE.iter().map(decks::BuiltIn::outline).collect();
-        let (mut slides, mut documents) = (Vec::new(), Vec::new());
-        for (lesson, deck) in decks.iter().enumerate() {
+impl Library {
+    fn read(cards: &ByAddress<Vec<Card>>) -> Self {
+        let (mut items, mut documents) = (Vec::new(), Vec::new());
+        for (index, (card, scenario)) in cards.iter().zip(catalog::scenarios()).enumerate() {
+            let catalog::Card { system, section, title, about, run, .. } = &card.scenario;
+            let summary = format!("{about} {system} {} scenario", scenario.slug);
+            let details = format!("{section} {}", run.questions.join(" "));
+            documents.push(Document::new(title, &summary, &details));
+            items.push(Item::Scenario(index));
+        }
+        let lessons: Vec<Deck> = COURSE.iter().map(BuiltIn::outline).collect();
+        for (lesson, deck) in lessons.iter().enumerate() {
             for (index, slide) in deck.slides.iter().enumerate() {
                 let (title, subtitle) = decks::heading(slide);
-                let summary = format!("{subtitle} {}", deck.title);
+                let summary = format!("{subtitle} {} lesson", deck.title);
                 let details: Vec<&str> = match &slide.content {
                     Content::Card(card) => card.points.iter().map(String::as_str).collect(),
                     Content::Run(runs) => runs.0.script.iter().map(|it| &*it.question).collect(),
                     Content::Scenario(named) => vec![&named.name],
                 };
                 documents.push(Document::new(&title, &summary, &details.join(" ")));
-                slides.push(LessonSlide { lesson, index, thumbnail: OnceCell::new() });
+                items.push(Item::Slide { lesson, index, picture: OnceCell::new() });
             }
         }
-        Self { decks, slides, documents }
+        Self { cards: cards.clone(), lessons, items, documents }
     }
 
-    fn results(&self, query: &str, intent: &Callback<Intent>) -> Vec<Html> {
-        let of_slide = |found: usize| {
-            let LessonSlide { lesson, index, thumbnail: cached } = &self.slides[found];
-            let deck = &self.decks[*lesson];
-            let picture = cached.get_or_init(|| thumbnail(deck, *index)).clone();
-            let add = ToolIntent::AddLessonSlide(&COURSE[*lesson], *index);
-            result(picture, &deck.title, &decks::title(&deck.slides[*index]), add, intent)
+    /// What to say about the results of a query, and the best of them.
+    fn search(&self, query: &str, intent: &Callback<Intent>) -> (String, Vec<Html>) {
+        let mut found = search::rank(&self.documents, query);
+        let status = match found.len() {
+            0 if let Some(similar) = search::similar_query(&self.documents, query) => {
+                found = search::rank(&self.documents, &similar);
+                format!("Nothing matches “{query}”. These match “{similar}”.")
+            }
+            0 => format!("Nothing matches “{query}”."),
+            1..=RESULTS_MAX => "Choose a result to add it.".to_owned(),
+            count => format!("These are the best {RESULTS_MAX} of {count}. Choose one to add it."),
         };
-        search::rank(&self.documents, query).into_iter().take(SLIDES_MAX).map(of_slide).collect()
+        found.truncate(RESULTS_MAX);
+        (status, found.into_iter().map(|item| self.result(item, intent)).collect())
+    }
+
+    fn result(&self, item: usize, intent: &Callback<Intent>) -> Html {
+        let (picture, source, title, add) = match &self.items[item] {
+            &Item::Scenario(index) => {
+                let catalog::Card { system, title, .. } = &self.cards[index].scenario;
+                let picture = html! { <Thumbnail cards={self.cards.clone()} {index} /> };
+                let source = format!("Scenario · {system}");
+                (picture, source, title.clone(), ToolIntent::AddScenario(index))
+            }
+            Item::Slide { lesson, index, picture } => {
+                let deck = &self.lessons[*lesson];
+                let picture = picture.get_or_init(|| thumbnail(deck, *index)).clone();
+                let add = ToolIntent::AddLessonSlide(&COURSE[*lesson], *index);
+                (picture, deck.title.clone(), decks::title(&deck.slides[*index]), add)
+            }
+        };
+        let onclick = intent.reform(move |_| Intent::Tool(add.clone()));
+        html! {
+            <li key={item}>
+                <button type="button" class="gallery-card" {onclick}>
+                    { picture }
+                    <span class="card-text">
+                        <span class="card-eyebrow">{ source }</span>
+                        <b>{ title }</b>
+                    </span>
+                </button>
+            </li>
+        }
     }
 }
 
 #[function_component]
 pub(crate) fn SlideSearch(SlideSearchProps { cards, intent }: &SlideSearchProps) -> Html {
     let typed = use_state(String::new);
-    // Both read many files, so only a search builds them.
-    let index = use_memo((), |()| OnceCell::new());
-    let course = use_memo((), |()| LazyCell::new(Course::read));
-    let (mut scenarios, mut slides) = (Vec::new(), Vec::new());
-    let mut status = String::new();
-    let query = typed.trim();
-    if !query.is_empty() {
-        let results = index.get_or_init(|| Index::new(&[], cards, &[])).search(query);
-        slides = course.results(query, intent);
-        let mut groups = results.groups;
-        // A guess at what was meant is no help beside slides that match.
-        if let Some(similar) = results.similar_query {
-            if slides.is_empty() {
-                slides = course.results(&similar, intent);
-                status = format!("Nothing matches “{query}”. These match “{similar}”.");
-            } else {
-                groups.clear();
-            }
-        }
-        groups.retain(|group| group.kind == Kind::Scenario);
-        for index in groups.into_iter().flat_map(|group| group.indices) {
-            let picture = html! { <Thumbnail cards={cards.clone()} {index} /> };
-            let catalog::Card { system, title, .. } = &cards[index].scenario;
-            scenarios.push(result(picture, system, title, ToolIntent::AddScenario(index), intent));
-        }
-        if scenarios.is_empty() && slides.is_empty() {
-            status = format!("Nothing matches “{query}”.");
-        }
-    }
+    // It reads every lesson, so only a search builds it.
+    let library = use_memo((), |()| OnceCell::new());
+    let (status, results) = match typed.trim() {
+        "" => (String::new(), Vec::new()),
+        query => library.get_or_init(|| Library::read(cards)).search(query, intent),
+    };
     let value = (*typed).clone();
     let oninput = move |event: InputEvent| typed.set(events::input_value(&event));
     html! {
@@ -119,48 +134,8 @@ pub(crate) fn SlideSearch(SlideSearchProps { cards, intent }: &SlideSearchProps)
                     {oninput}
                 />
             </label>
-            <p class="hint" role="status">{ status }</p>
-            { section("Scenarios", scenarios) }
-            { section("Slides of lessons", slides) }
+            <p class="gallery-lead" role="status">{ status }</p>
+            <ul class="cards">{ for results }</ul>
         </>
-    }
-}
-
-fn section(heading: &'static str, mut results: Vec<Html>) -> Html {
-    let others = results.split_off(results.len().min(BEST_MAX));
-    html! {
-        if !results.is_empty() {
-            <section aria-label={heading}>
-                <h4 class="gallery-heading">{ heading }</h4>
-                <ul class="cards">{ for results }</ul>
-                if !others.is_empty() {
-                    <details class="gallery-section">
-                        <summary>{ format!("{} more", others.len()) }</summary>
-                        <ul class="cards">{ for others }</ul>
-                    </details>
-                }
-            </section>
-        }
-    }
-}
-
-fn result(
-    picture: Html,
-    source: &str,
-    title: &str,
-    add: ToolIntent,
-    to: &Callback<Intent>,
-) -> Html {
-    let onclick = to.reform(move |_| Intent::Tool(add.clone()));
-    html! {
-        <li>
-            <button type="button" class="gallery-card" title="Add it to your talk" {onclick}>
-                { picture }
-                <span class="card-text">
-                    <span class="card-eyebrow">{ source }</span>
-                    <b>{ title }</b>
-                </span>
-            </button>
-        </li>
     }
 }
