@@ -88,18 +88,16 @@ impl Form<'_> {
                         >
                             { format!("Continue {}", describe(deck)) }
                         </button>
-                        <p class="hint">
-                            { "If you start another talk, your work is kept under “Other drafts”." }
-                        </p>
+                        <span>{ "If you start another, your work is kept as a draft." }</span>
                     </div>
                 }
                 <h3 class="gallery-heading">{ "Start with a copy of a lesson" }</h3>
                 <Lessons intent={self.intent.clone()} />
                 <h3 class="gallery-heading">{ "Start in a playground" }</h3>
-                <p class="hint">{ "Crash a node or cut the network, and make that run a slide." }</p>
+                <p class="hint">{ "Break a cluster, and make that run your first slide." }</p>
                 <div class="button-row">{ for playgrounds }</div>
                 <h3 class="gallery-heading">{ "Start with nothing" }</h3>
-                <p class="hint">{ "Add title cards, scenarios and slides of lessons one by one." }</p>
+                <p class="hint">{ "Then add title cards, scenarios and slides of lessons." }</p>
                 { start_button("empty", "An empty talk", TalkStart::Empty, self.intent) }
                 { self.other_drafts() }
             </div>
@@ -119,7 +117,7 @@ fn Lessons(LessonsProps { intent }: &LessonsProps) -> Html {
     let buttons = COURSE.iter().zip(titles.iter()).map(|(lesson, title)| {
         start_button(&format!("lesson-{}", lesson.name), title, TalkStart::Lesson(lesson), intent)
     });
-    html! { <div class="button-row">{ for buttons }</div> }
+    html! { <div class="button-row talk-lessons">{ for buttons }</div> }
 }
 
 fn start_button(name: &str, label: &str, start: TalkStart, intent: &Callback<Intent>) -> Html {
