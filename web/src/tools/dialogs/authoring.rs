@@ -4,9 +4,9 @@ use catalog::decks::stops::Counter;
 use catalog::links::{Link, LinkContent};
 use playback::Simulation;
 use run_format::deck::{self, Deck, DeckError};
-use run_format::{FileError, file};
+use run_format::file;
 
-use super::deck_editor::{Panel, copy_of_lesson};
+use super::deck_editor::{Panel, copy_of_lesson, line_and_message};
 use super::{Dialog, Dialogs};
 use crate::pane::run::linked_runs;
 use crate::ports::media;
@@ -251,20 +251,11 @@ fn locate(cause: Option<impl Into<DeckError>>, reported: String) -> (usize, Stri
     (1, reported)
 }
 
-/// The line of an error, if it has one, and its message without the line.
-pub(super) fn line_and_message(error: &DeckError) -> Option<(usize, String)> {
-    let (FileError::Invalid { line, message } | FileError::Doubt { line, message, .. }) =
-        &error.cause
-    else {
-        return None;
-    };
-    let slide = error.slide.map(|slide| format!(" (slide {slide})")).unwrap_or_default();
-    Some((*line, format!("{message}{slide}")))
-}
-
 #[cfg(test)]
 mod tests {
-    use super::{FileError, locate};
+    use run_format::FileError;
+
+    use super::locate;
 
     #[test]
     fn error_is_located_at_its_line() {

@@ -25,7 +25,7 @@ use run_format::deck::{Content, Deck, NOTES_MAX, PROSE_MAX, Slide};
 use run_format::solution::ANSWER_MAX;
 use yew::{AttrValue, Callback, Html, MouseEvent, html};
 
-pub(crate) use self::draft::{DeckDraft, Panel};
+pub(crate) use self::draft::{DeckDraft, Panel, line_and_message};
 pub(crate) use self::run_buttons::run_buttons;
 pub(crate) use self::slide_sync::{start_new_run, system_of_new_run};
 pub(crate) use self::start::copy_of_lesson;
@@ -160,12 +160,13 @@ impl Form<'_> {
     fn slides(&self, deck: &Rc<Deck>) -> Html {
         let Self { draft, intent } = self;
         let has_slides = Enabled::from(!deck.slides.is_empty());
+        let hint = if deck.slides.is_empty() { EMPTY } else { HINT };
         let unchecked: Vec<_> = (0..deck.slides.len()).map(|it| draft.copy.unchecked(it)).collect();
         let on_select = intent.reform(|index| Intent::Tool(ToolIntent::SelectSlide(Some(index))));
         let on_edit = intent.reform(|edit| Intent::Tool(ToolIntent::EditDeck(edit)));
         html! {
             <div id={SCROLLER_ID}>
-                <p class="hint" id="deck-hint">{ if deck.slides.is_empty() { EMPTY } else { HINT } }</p>
+                <p class="hint" id="deck-hint">{ hint }</p>
                 <SlideGrid {deck} current={draft.selected} {on_select} {on_edit} {unchecked} />
                 { self.other_drafts() }
                 <div class="button-row deck-file">

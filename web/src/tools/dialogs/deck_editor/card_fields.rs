@@ -8,6 +8,7 @@ use yew::{Callback, Event, Html, Properties, function_component, html, use_memo}
 use super::Form;
 use super::options::{list, option};
 use crate::ui::intent::Field;
+use crate::ui::widgets::never_empty;
 
 /// The value of the choice "Automatic". No slide has it as its id.
 const COVER: &str = "*";
@@ -94,7 +95,8 @@ fn StopField(StopFieldProps { slide, stop, onchange }: &StopFieldProps) -> Html 
     let choice = |(number, text): (usize, String)| {
         option(&number.to_string(), &format!("{number}. {text}"), &stop.to_string())
     };
-    list("slide-picture-stop", "At its stop", stops.into_iter().map(choice), onchange.clone())
+    let options = stops.into_iter().map(choice);
+    never_empty(list("slide-picture-stop", "At its stop", options, onchange.clone()))
 }
 
 #[derive(Properties, PartialEq)]

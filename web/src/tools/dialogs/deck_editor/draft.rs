@@ -1,10 +1,10 @@
 //! The user's own deck: its edits, their undo, and its copy in the browser's storage.
 
 use catalog::decks;
-use run_format::deck::{self, Card, ConceptFigure, Content, Deck, Slide};
+use run_format::deck::{self, Card, ConceptFigure, Content, Deck, DeckError, Slide};
 use run_format::duration::parse_us;
 use run_format::solution::answer_points;
-use run_format::{Arrangement, Authorship};
+use run_format::{Arrangement, Authorship, FileError};
 
 use super::options::{set_slider, set_slider_values};
 use super::solution;
@@ -12,7 +12,6 @@ use super::stop_row::{StopRow, claim_stop};
 use super::undo_stack::UndoStack;
 use super::working_copy::WorkingCopy;
 use crate::ports::storage::{StorageArea, Store};
-use crate::tools::dialogs::authoring::line_and_message;
 use crate::tools::dialogs::editor::EditorState;
 use crate::tools::shared_draft::{SaveResult, SharedDraft};
 use crate::tools::versions::{Version, report_conflict};
@@ -413,6 +412,17 @@ pub(super) fn describe(Deck { title, slides, .. }: &Deck) -> String {
 /// The index that a slide has after a removal, unless it is the removed one.
 fn after_removal(index: usize, removed: usize) -> Option<usize> {
     (index != removed).then(|| index - usize::from(removed < index))
+}
+
+/// The line of an error, if it has one, and its message without the line.
+pub(crate) fn line_and_message(error: &DeckError) -> Option<(usize, String)> {
+    let (FileError::Invalid { line, message } | FileError::Doubt { line, message, .. }) =
+        &error.cause
+    else {
+        return None;
+    };
+    let slide = error.slide.map(|slide| format!(" (slide {slide})")).unwrap_or_default();
+    Some((*line, format!("{message}{slide}")))
 }
 
 fn refuse(error: &str, slide: usize, fx: &mut Effects) {
