@@ -107,7 +107,7 @@ test("a three-slide talk with a question opens from its link with the same runs 
 });
 
 test("pauses go to the edited slide through a reload and Back, and move nothing", async () => {
-  const page = await synod.openPage({ hash: "make", isSimple: true });
+  const page = await synod.openPage({ hash: "make" });
   await page.click("#start-empty");
   assert.equal(await page.isDisabled("#do-present-draft"), true);
   await page.click("#deck-add-card");
@@ -195,7 +195,7 @@ test("a story with named nodes continues on a new slide, where its partition can
 });
 
 test("a talk begins with a choice, gets slides from a search, and outlasts the next talk", async () => {
-  const page = await synod.openPage({ hash: "make", isSimple: true });
+  const page = await synod.openPage({ hash: "make" });
   await page.waitForSelector(".talk-start");
   assert.deepEqual(await axe(page), []);
   await page.click("#start-empty");

@@ -172,7 +172,7 @@ impl Index {
                 if let Some(action) =
                     runs.0.script.iter().find(|action| !action.question.is_empty())
                 {
-                    about = format!("{about} {}", action.question);
+                    about = format!("{about} {}", action.shown_question());
                 }
                 story(&runs.0)
             }
@@ -253,8 +253,7 @@ impl Index {
 fn has_own_topic(slide: &Slide) -> bool {
     match &slide.content {
         Content::Card(card) => {
-            let leads_on = !card.exercise.is_empty() || !card.playground.is_empty();
-            !leads_on && !matches!(slide.id.as_str(), "summary" | "sources")
+            !card.has_buttons() && !matches!(slide.id.as_str(), "summary" | "sources")
         }
         Content::Run(_) => true,
         Content::Scenario(_) => false,
