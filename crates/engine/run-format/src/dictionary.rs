@@ -213,6 +213,14 @@ mod tests {
         assert_eq!(unpack(&pack(" crash \t s1\n")).as_deref(), Ok("crash s1"));
     }
 
+    /// Such a word may be a client's data, so another spelling would change a stored run.
+    #[test]
+    fn packed_hour_keeps_its_spelling() {
+        let mut stored = vec![DURATION];
+        put_varint(compress_us(3_600_000_000), &mut stored);
+        assert_eq!(unpack(&stored).as_deref(), Ok("60min"));
+    }
+
     #[test]
     fn common_commands_pack_small() {
         for (text, length) in [

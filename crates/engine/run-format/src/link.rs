@@ -8,7 +8,7 @@
 //! suspension (`suspension.rs`) and code (`program.rs`). Version 4, with the flags 14 and 15,
 //! appends the text of a problem. Version 5, with the flags 30 and 31, appends the display names
 //! (`names.rs`). Version 6, with the flags 62 and 63, appends the solutions of tasks (`tasks.rs`).
-//! Every run uses the first version that can hold it.
+//! Every run uses the first version that can hold it, which gives the shortest link.
 //!
 //! The length distinguishes a truncated link from a corrupted one, and the number before the dot
 //! identifies a newer version. Nothing is silently replaced, and every limit is checked before

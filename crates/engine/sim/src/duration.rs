@@ -99,7 +99,7 @@ const UNITS: [(&str, u64, usize); 4] =
 /// The microseconds of a unit, in any of its spellings.
 fn unit_us(name: &str) -> Option<u64> {
     match name.to_ascii_lowercase().as_str() {
-        // Hours are read but never written, so that older versions can read what this one writes.
+        // Hours are never written: a link packs the value `60min` as a number, and needs it back.
         "h" | "hr" | "hrs" | "hour" | "hours" => Some(3_600_000_000),
         "min" | "m" | "mins" | "minute" | "minutes" => Some(60_000_000),
         "s" | "sec" | "secs" | "second" | "seconds" => Some(1_000_000),
