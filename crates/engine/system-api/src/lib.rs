@@ -108,11 +108,12 @@ pub use key_notes::{KeyNotes, headline_note, key_note};
 pub use lanes::{Claim, Reading, SessionLog, contention};
 pub use model_checking::{CheckPreset, ModelChecking};
 pub use node_conditions::{NodeConditions, condition_obstacle};
-pub use parsed_command::{ParsedCommand, plain_choice, requote};
+pub use parsed_command::{ParsedCommand, plain_choice};
 #[cfg(feature = "split")]
 pub use parts::without_waiting;
 pub use paste::{
-    Layout, PastedLine, QUEUED, Syntax, Token, is_dash, is_move, may_be_several, read_commands,
+    Layout, PastedLine, QUEUED, Syntax, Token, is_dash, is_move, may_be_several, may_be_stored,
+    read_commands, requote,
 };
 pub use playground::{ClusterButton, Membership, Playground, Switch};
 #[cfg(debug_assertions)]

@@ -3,7 +3,6 @@
 //! Text is repaired and parsed once. Only a command whose meaning depends on the state, such as
 //! `crash leader`, is completed when it is due.
 
-use run_format::normalize::LINE_BREAK;
 use sim::{Choice, Fault, World};
 use verify::{ActionError, Awaited};
 
@@ -15,13 +14,8 @@ pub enum ParsedCommand {
     /// It means the same in every state: `crash s1`.
     Choice(Choice<Node>),
     /// It names a role, a type of message, a node's next timer, a timer of a user's program, or no
-    /// receiver, so only the state completes it.
-    Deferred {
-        /// The command in its plain form, which needs no more repair.
-        line: String,
-        /// Whether a stored run may contain it although it turns out to be invalid.
-        is_tolerated: bool,
-    },
+    /// receiver, so only the state completes it. The text is plain, and needs no more repair.
+    Deferred(String),
     /// A move of the whiteboard, whose steps only the state decides.
     Move {
         /// The move as it was written.
@@ -56,32 +50,26 @@ impl ParsedCommand {
 
     fn read_plain(world: &World<Cluster>, text: &str) -> Self {
         let parsed = paste::read_plain(world, text).and_then(|lines| match &lines[..] {
-            [line] if depends_on_state(world, line) => Ok(Self::Deferred {
-                line: line.clone(),
-                is_tolerated: paste::may_be_stored(world, text),
-            }),
+            [line] if depends_on_state(world, line) => Ok(Self::Deferred(line.clone())),
             [line] => script::parse(world, line).map(Self::Choice),
             _ => {
                 Err(ActionError::Ambiguous("These are several commands; enter one here".to_owned()))
             }
         });
-        parsed.unwrap_or_else(|error| {
-            Self::Refused(if paste::may_be_stored(world, text) { tolerate(error) } else { error })
-        })
+        parsed.unwrap_or_else(Self::Refused)
     }
 
     /// The choice that it stands for in this state.
     pub(super) fn resolve(&self, world: &World<Cluster>) -> Result<Choice<Node>, ActionError> {
         match self {
             Self::Choice(choice) => require_ready(world, choice.clone()),
-            Self::Deferred { line, is_tolerated } => match plain_choice(world, line) {
+            Self::Deferred(line) => match plain_choice(world, line) {
                 // A role can pass to another node in any step, and the command changes with it.
                 Err(ActionError::NotYet { awaited, reason })
                     if names_other_role(world, line, &awaited) =>
                 {
                     Err(ActionError::not_yet(Awaited::AnyStep, reason))
                 }
-                Err(error) if *is_tolerated => Err(tolerate(error)),
                 result => result,
             },
             Self::Move { as_data: Some(command), .. } if !world.is_whiteboard() => {
@@ -100,15 +88,6 @@ impl ParsedCommand {
 /// [`read_commands`](crate::read_commands) has returned it, or if the program has written it.
 pub fn plain_choice(world: &World<Cluster>, line: &str) -> Result<Choice<Node>, ActionError> {
     require_ready(world, script::parse(world, line)?)
-}
-
-/// A recorded command with quotes around its data, if it would otherwise be read as several commands
-/// or as none. Earlier releases recorded `DEL a; b`, with the key `a;`, without quotes.
-pub fn requote(world: &World<Cluster>, recorded: &str) -> Option<String> {
-    let is_misread = !recorded.contains(LINE_BREAK)
-        && !paste::read_commands(world, recorded).is_ok_and(|lines| lines.len() == 1);
-    let choice = is_misread.then(|| script::parse(world, recorded).ok())??;
-    Some(script::command_text(world.config(), &choice))
 }
 
 /// Makes a command wait while its node cannot run it, and refuses one on an unsent message.
@@ -147,14 +126,4 @@ fn depends_on_state(world: &World<Cluster>, line: &str) -> bool {
 fn names_other_role(world: &World<Cluster>, line: &str, awaited: &Awaited) -> bool {
     let is_awaited = |word| matches!(awaited, Awaited::Role(role) if role == word);
     line.split_whitespace().any(|word| roles::is_role(world.config(), word) && !is_awaited(word))
-}
-
-/// An invalid command keeps a run from opening. A tolerated one is only refused when it is due.
-fn tolerate(error: ActionError) -> ActionError {
-    match error {
-        ActionError::Invalid(reason) => ActionError::Ambiguous(reason),
-        ActionError::UnknownNode(_) | ActionError::Ambiguous(_) | ActionError::NotYet { .. } => {
-            error
-        }
-    }
 }

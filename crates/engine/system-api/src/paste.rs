@@ -14,6 +14,7 @@ mod lookalikes;
 mod names;
 mod prompt;
 mod separators;
+mod stored;
 mod syntax;
 mod typography;
 
@@ -23,6 +24,7 @@ use verify::ActionError;
 
 use self::separators::Ending;
 pub use self::separators::may_be_several;
+pub use self::stored::{may_be_stored, requote};
 pub use self::syntax::{Layout, PastedLine, QUEUED, Syntax, Token};
 pub use self::typography::is_dash;
 use super::{roles, script, whiteboard};
@@ -92,21 +94,6 @@ fn read_pasted(world: &World<Cluster>, text: &str) -> Result<Vec<String>, Action
         reader.read(&text)?;
     }
     reader.finish().map_err(ActionError::Invalid)
-}
-
-/// Whether a stored run may contain this text, because it parses when taken literally as one line,
-/// or may parse with its look-alikes as data. Such a run must still open, so only the action is
-/// refused.
-pub(super) fn may_be_stored(world: &World<Cluster>, text: &str) -> bool {
-    if text.contains(lookalikes::is_lookalike) {
-        return true;
-    }
-    let Syntax { programs, layout, .. } = syntax(world.config());
-    let text = text.split([' ', LINE_BREAK]);
-    let text: Vec<&str> = text.filter(|it| *it != "$" && !programs.contains(it)).collect();
-    let line = normalize::command(&text.join(" "));
-    let reads_input = line.split_once(' ').is_some_and(|(_, it)| layout(it) == Layout::Input);
-    reads_input && line.contains("<<") || parse_error(world, &line).is_none()
 }
 
 /// Why this text is not a command, in any state of any run.

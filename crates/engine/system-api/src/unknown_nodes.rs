@@ -6,7 +6,7 @@ use verify::{ActionError, SystemUnderTest};
 use view_model::WarningKind;
 
 use super::roles;
-use crate::{Cluster, Condition, Config};
+use crate::{Cluster, Condition, Config, may_be_stored};
 
 /// Why an action can never happen with the nodes of this run.
 pub fn action_warning(world: &World<Cluster>, action: &str) -> Option<(WarningKind, String)> {
@@ -26,6 +26,9 @@ pub fn action_warning(world: &World<Cluster>, action: &str) -> Option<(WarningKi
                 return Some((WarningKind::UnknownNode, reason));
             }
             Err(ActionError::Ambiguous(reason)) => {
+                return Some((WarningKind::RefusedAction, reason));
+            }
+            Err(ActionError::Invalid(reason)) if may_be_stored(world, &attempt) => {
                 return Some((WarningKind::RefusedAction, reason));
             }
             Ok(_) | Err(ActionError::Invalid(_)) => break,

@@ -303,16 +303,23 @@ impl<S: SystemUnderTest> Script<S> {
     }
 
     /// Finds the first command that is invalid in every state, and returns its place with an error
-    /// message. The script was read from `run`, which starts in `world`.
-    pub fn find_invalid(&self, run: &SavedRun, world: &World<S>) -> Option<(RunField, String)> {
+    /// message. The script was read from `run`, which starts in `world`. It passes over the texts
+    /// that a stored run may contain.
+    pub fn find_invalid(
+        &self,
+        run: &SavedRun,
+        world: &World<S>,
+        may_be_stored: fn(&World<S>, &str) -> bool,
+    ) -> Option<(RunField, String)> {
+        let reason_of = |command, text| invalid_reason(world, command, text, may_be_stored);
         let mut actions = self.actions.iter().zip(&run.script).enumerate();
         let in_action = actions.find_map(|(index, (action, written))| {
-            let reason = invalid_reason(world, action.command.as_ref()?, written.command())?;
+            let reason = reason_of(action.command.as_ref()?, written.command())?;
             Some((RunField::Action(index), format!("Action {}: {reason}", index + 1)))
         });
         in_action.or_else(|| {
             self.interventions.iter().enumerate().find_map(|(index, it)| {
-                let reason = invalid_reason(world, &it.command, &it.saved.command)?;
+                let reason = reason_of(&it.command, &it.saved.command)?;
                 let message = format!("Intervention {}: {reason}", index + 1);
                 Some((RunField::Intervention(index), message))
             })
@@ -325,12 +332,17 @@ fn invalid_reason<S: SystemUnderTest>(
     start: &World<S>,
     command: &S::ParsedCommand,
     text: &str,
+    may_be_stored: fn(&World<S>, &str) -> bool,
 ) -> Option<String> {
-    let choice = match S::resolve(start, command) {
+    let mut text = text.to_owned();
+    let mut choice = S::resolve(start, command);
+    if matches!(choice, Err(ActionError::NotYet { .. })) {
         // No node has a role yet, so try it with a node name.
-        Err(ActionError::NotYet { .. }) => S::choice(start, &substitute_roles(start, text)),
-        choice => choice,
-    };
-    let Err(ActionError::Invalid(reason)) = choice else { return None };
-    Some(reason)
+        text = substitute_roles(start, &text);
+        choice = S::choice(start, &text);
+    }
+    match choice {
+        Err(ActionError::Invalid(reason)) if !may_be_stored(start, &text) => Some(reason),
+        Ok(_) | Err(_) => None,
+    }
 }

@@ -3,7 +3,7 @@
 use run_format::check::RunField;
 use run_format::{Expect, SavedRun, Setting};
 use sim::World;
-use system_api::{Cluster, Config, SystemRef};
+use system_api::{Cluster, Config, SystemRef, may_be_stored};
 use verify::{Run, Script};
 
 use crate::input::error::OpenError;
@@ -27,7 +27,7 @@ pub(crate) fn start(
     let world = World::<Cluster>::new(config, saved.setup());
     let script = Script::read(saved, &world)
         .map_err(|error| error_at(error.to_string(), RunField::Condition(error.action)))?;
-    if let Some((field, message)) = script.find_invalid(saved, &world) {
+    if let Some((field, message)) = script.find_invalid(saved, &world, may_be_stored) {
         return Err(error_at(message, field));
     }
     let run = Run::new(world, &script);
