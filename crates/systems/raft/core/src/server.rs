@@ -314,10 +314,10 @@ impl<O: Payload> Raft<O> {
         self.durable
     }
 
-    /// Hashes the state that a model check compares: all but the settings and the ids of writes.
+    /// Hashes the state that a model check compares: all that can still matter, but not the settings.
     pub fn hash_state(&self, hasher: &mut impl Hasher) {
         let Self {
-            config: _,
+            config,
             id,
             term,
             voted_for,
@@ -335,8 +335,10 @@ impl<O: Payload> Raft<O> {
             forced,
             ticks,
         } = self;
-        (id, term, voted_for, log, commit, leader, last_leader_contact, restart_grace_until)
-            .hash(hasher);
+        // Time passes during a move on the whiteboard, so this would tell most paths apart.
+        let reads_contact = config.pre_vote || config.ignore_candidates || self.uses_leases();
+        let contact = if reads_contact { *last_leader_contact } else { Micros(0) };
+        (id, term, voted_for, log, commit, leader, contact, restart_grace_until).hash(hasher);
         (needed_for_election, durable, snapshot, membership, forced, ticks, unsynced.len())
             .hash(hasher);
         unsynced.iter().for_each(|(_, index)| index.hash(hasher));
