@@ -15,12 +15,14 @@
 //! | `board` | plays on a copy of the world until the move comes to rest |
 //! | `story` | tells what came of it |
 //! | `offers` | lists the moves that can be made, and the late messages |
+//! | `sketch` | plans without the words, for a search |
 //!
 //! Invariant: a move depends only on its text and on the run in which it is made.
 
 mod board;
 mod offers;
 mod plan;
+mod sketch;
 mod story;
 mod syntax;
 
@@ -32,8 +34,9 @@ use sim::{PacketId, World};
 use verify::{ActionError, Move, Run};
 
 pub use self::offers::{LateMessage, Offer, late_messages, offers, waiting_messages};
+pub use self::sketch::Sketcher;
 pub use self::syntax::{Hearers, Options, move_text};
-use crate::{Button, Cluster, Message, Observed};
+use crate::{Button, Cluster, Config, Message, Observed};
 
 /// What `send s1 up to 2` needs to know of a log.
 #[derive(Clone, Copy, Debug)]
@@ -71,6 +74,8 @@ pub struct Whiteboard {
     /// Whether sessions or locks depend on time. Timers then expire while a move plays, all other
     /// messages go their way among the hearers, and `wait` lets time pass.
     pub is_timed: bool,
+    /// A wait in which nothing has happened for this long stays quiet. Only a search relies on it.
+    pub quiet_after: Option<fn(&Config) -> Micros>,
     /// The notes that tell a move, with a line for each. Tabs separate four parts:
     /// - the code of a note and conditions, as in [`crate::KeyNotes`];
     /// - `act` for what a node sets out to do, `result` for what comes of it, `outcome` for a result
@@ -96,6 +101,7 @@ impl Whiteboard {
         listeners: None,
         alike: None,
         is_timed: false,
+        quiet_after: None,
         sentences: "",
     };
 }

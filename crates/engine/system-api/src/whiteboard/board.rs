@@ -8,7 +8,7 @@ use verify::{ActionError, Flight};
 
 use super::story::{self, Teller};
 use super::syntax::Options;
-use super::{Mover, Whiteboard};
+use super::{Mover, Position, Whiteboard};
 use crate::{Cluster, Node};
 
 /// The most steps of a move. A wait has far more than any other, most of them heartbeats.
@@ -16,6 +16,8 @@ const STEPS_MAX: usize = 2_000;
 const WAIT_STEPS_MAX: usize = 30_000;
 /// The longest wait. The slowest timeout of any system's defaults is a lease of 90 s and its eviction.
 pub(super) const WAIT_MAX: Micros = Micros(180_000_000);
+/// How long a wait lasts in which nothing happens. That is enough to show that a client is stuck.
+pub(super) const QUIET_WAIT: Micros = Micros(5_000_000);
 
 /// Which announcements a move takes along as they are sent.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -25,6 +27,22 @@ pub(super) enum Announcing {
     /// Those of the phase with this index.
     Phase(usize),
     Nothing,
+}
+
+/// How much is worked out of a move besides its steps.
+#[derive(Clone, Copy)]
+pub(super) struct Effort<'a> {
+    /// The lines that its notes are looked up in: see [`Whiteboard::sentences`].
+    pub(super) sentences: &'a str,
+    /// How far a wait looks ahead.
+    pub(super) wait_max: Micros,
+}
+
+impl Effort<'_> {
+    /// All that people see of a move.
+    pub(super) fn full(world: &World<Cluster>) -> Self {
+        Self { sentences: world.config().system.spec().whiteboard.sentences, wait_max: WAIT_MAX }
+    }
 }
 
 /// A move in the making.
@@ -53,6 +71,7 @@ pub(super) struct Board<'a> {
     pub(super) has_held_back: bool,
     /// What its second line says, if it has reached a limit.
     pub(super) remark: Option<String>,
+    wait_max: Micros,
     /// The messages that it will deliver.
     queue: Vec<PacketId>,
     /// The nodes that have made a step in it.
@@ -61,11 +80,12 @@ pub(super) struct Board<'a> {
 }
 
 impl<'a> Board<'a> {
-    pub(super) fn new(world: &World<Cluster>, teller: Teller<'a>, start: Micros) -> Self {
+    pub(super) fn new(position: Position<'a>, start: Micros, effort: Effort<'a>) -> Self {
+        let world = position.world;
         Self {
             world: world.clone(),
             spec: world.config().system.spec().whiteboard,
-            teller,
+            teller: Teller::new(position, effort.sentences),
             steps: Vec::new(),
             flights: Vec::new(),
             start,
@@ -80,6 +100,7 @@ impl<'a> Board<'a> {
             up_to: None,
             has_held_back: false,
             remark: None,
+            wait_max: effort.wait_max.max(QUIET_WAIT),
             queue: Vec::new(),
             involved: NodeSet::default(),
             events: Vec::new(),
@@ -262,7 +283,7 @@ impl<'a> Board<'a> {
         while !self.teller.has_result() && !self.has_held_back {
             let steps = self.next_input().into_iter().chain(self.next_timer());
             let Some(step) = steps.min_by_key(|step| step.at) else { return Ok(false) };
-            if self.start.0 + WAIT_MAX.0 < step.at.0 || WAIT_STEPS_MAX <= self.steps.len() {
+            if self.start.0 + self.wait_max.0 < step.at.0 || WAIT_STEPS_MAX <= self.steps.len() {
                 return Ok(false);
             }
             self.play(step)?;

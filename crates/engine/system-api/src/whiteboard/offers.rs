@@ -7,7 +7,7 @@ use scene::Order;
 use sim::{Choice, PacketId, Sentence, World, fault_syntax};
 use view_model::Verbs;
 
-use super::board::phase_of;
+use super::board::{Announcing, Effort, phase_of};
 use super::plan::{self, is_busy, leads};
 use super::syntax::{Act, Instance, Request};
 use super::{Mover, Position, story};
@@ -71,9 +71,16 @@ pub fn late_messages(world: &World<Cluster>) -> Vec<LateMessage> {
 pub fn waiting_messages(world: &World<Cluster>) -> impl Iterator<Item = PacketId> {
     let spec = world.config().system.spec().whiteboard;
     let is_waiting = move |id: &PacketId| {
-        spec.is_timed
-            || spec.phases.is_empty()
-            || phase_of(world, *id).is_some() && world.is_last_on_link(*id)
+        if spec.is_timed || spec.phases.is_empty() {
+            return true;
+        }
+        if !world.is_last_on_link(*id) {
+            return false;
+        }
+        let Some(phase) = phase_of(world, *id) else { return false };
+        // Only a leader sends its log, and one that wins again has newer messages.
+        let is_log = spec.log_timer.is_some_and(|(_, log_phase)| phase == log_phase);
+        !is_log || leads(world, id.from())
     };
     world.packets().map(|(id, _)| id).filter(is_waiting)
 }
@@ -86,6 +93,16 @@ pub fn offers(
     example: &str,
     is_wanted: &dyn Fn(&str) -> bool,
 ) -> Vec<Offer> {
+    offers_with(position, node, example, is_wanted, Effort::full(position.world))
+}
+
+pub(super) fn offers_with(
+    position: Position<'_>,
+    node: Option<NodeId>,
+    example: &str,
+    is_wanted: &dyn Fn(&str) -> bool,
+    effort: Effort<'_>,
+) -> Vec<Offer> {
     let candidates = match node {
         Some(node) => {
             [waiting_phases(position.world, node), own_moves(position.world, node)].concat()
@@ -95,7 +112,7 @@ pub fn offers(
     let mut found: Vec<Offer> = Vec::new();
     for (label, command) in candidates {
         if is_wanted(&command) && found.iter().all(|earlier| earlier.label != label) {
-            found.extend(offer(position, node, label, command, example));
+            found.extend(offer(position, node, label, command, example, effort));
         }
     }
     found
@@ -107,6 +124,7 @@ fn offer(
     label: String,
     command: String,
     example: &str,
+    effort: Effort<'_>,
 ) -> Option<Offer> {
     let world = position.world;
     let spec = world.config().system.spec().whiteboard;
@@ -127,22 +145,23 @@ fn offer(
         offer.left_out = running.intersection(node.into_iter().collect());
         return Some(offer);
     }
-    let plan = plan::plan(position, Micros(world.now().0 + 1), &request).ok()?;
-    (offer.deed, offer.actors) = (plan.deed, plan.actors);
+    let (board, deed) = plan::play(position, Micros(world.now().0 + 1), &request, effort).ok()?;
+    (offer.deed, offer.actors) = (deed, board.actors);
     if let Act::Late { id, .. } = request.act {
         // Time passes during the move, so it matters who stays in touch.
-        offer.audience = running.without(plan.actors);
+        offer.audience = running.without(board.actors);
         offer.audience.remove(id.to());
     } else if spec.is_timed {
-        offer.audience = running.without(plan.actors);
+        offer.audience = running.without(board.actors);
     } else {
-        offer.audience = plan.addressed.without(plan.actors);
+        offer.audience = board.addressed.without(board.actors);
         // A proposer that keeps its ballot announces nothing, and its next button does better.
         let has_other = spec
             .moves
             .iter()
             .filter(|button| button.first.is_some_and(|first| first.label == offer.label));
-        if !plan.has_announced && 1 < has_other.count() {
+        let has_announced = matches!(board.announcing, Announcing::Phase(_));
+        if !has_announced && 1 < has_other.count() {
             return None;
         }
     }

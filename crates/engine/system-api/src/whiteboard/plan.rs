@@ -5,30 +5,15 @@ use sim::{Choice, Fault, PacketId, Sentence, Step, StepError, World, sentence};
 use verify::{ActionError, Move};
 use view_model::format_duration;
 
-use super::board::{Announcing, Board, WAIT_MAX};
-use super::story::{self, Teller};
+use super::board::{Announcing, Board, Effort, QUIET_WAIT, WAIT_MAX};
 use super::syntax::{self, Act, Hearers, Instance, Request};
-use super::{PlannedMove, Position};
+use super::{PlannedMove, Position, story};
 use crate::{Cluster, Node, Role, Timer, plain_choice, script};
 
 /// The timers of a client that has a request open.
 const REQUEST_TIMERS: [&str; 2] = ["answer", "retry"];
 /// A client that has not given up after this many timeouts never will.
 const TIMEOUTS_MAX: usize = 64;
-/// How long a wait lasts in which nothing happens. That is enough to show that a client is stuck.
-const QUIET_WAIT: Micros = Micros(5_000_000);
-
-/// A move with what the offers need to know of it.
-pub(super) struct Plan {
-    pub(super) planned: Move<Cluster>,
-    /// What its actor does, without the hearers and a full stop.
-    pub(super) deed: Sentence,
-    /// The nodes to which it has announced something.
-    pub(super) addressed: NodeSet,
-    pub(super) actors: NodeSet,
-    /// Whether its actor has announced anything, even to nobody.
-    pub(super) has_announced: bool,
-}
 
 pub(super) fn of_text(
     position: Position<'_>,
@@ -36,17 +21,24 @@ pub(super) fn of_text(
     text: &str,
 ) -> Result<PlannedMove, ActionError> {
     let request = Request::parse(position.world, text)?;
-    let Plan { planned, .. } = plan(position, at, &request)?;
+    let (mut board, deed) = play(position, at, &request, Effort::full(position.world))?;
+    let mut story = board.teller.story(&deed, &story::audience(&board, &request));
+    if let Some(remark) = board.remark.take() {
+        story.detail = remark.into();
+    }
+    let planned = Move { steps: board.steps, flights: board.flights, story };
     Ok(PlannedMove { text: request.text(position.world.config()), planned })
 }
 
-pub(super) fn plan(
-    position: Position<'_>,
+/// Plays a move to its end. Also returns what its actor does, without the hearers and a full stop.
+pub(super) fn play<'a>(
+    position: Position<'a>,
     at: Micros,
     request: &Request,
-) -> Result<Plan, ActionError> {
+    effort: Effort<'a>,
+) -> Result<(Board<'a>, Sentence), ActionError> {
     let world = position.world;
-    let mut board = Board::new(world, Teller::new(position), at);
+    let mut board = Board::new(position, at, effort);
     board.options = request.options;
     board.hearers = match request.hearers {
         Hearers::All => {
@@ -73,13 +65,7 @@ pub(super) fn plan(
         Act::Late { id, instance } => late(&mut board, *id, *instance)?,
         Act::Wait => wait(&mut board)?,
     };
-    let mut story = board.teller.story(&deed, &story::audience(&board, request));
-    if let Some(remark) = board.remark.take() {
-        story.detail = remark.into();
-    }
-    let has_announced = matches!(board.announcing, Announcing::Phase(_));
-    let Board { steps, flights, addressed, actors, .. } = board;
-    Ok(Plan { planned: Move { steps, flights, story }, deed, addressed, actors, has_announced })
+    Ok((board, deed))
 }
 
 fn refusal(reason: &Sentence) -> ActionError {

@@ -8,10 +8,10 @@ use verify::MoveStory;
 
 use super::board::{Board, phase_of};
 use super::syntax::{Act, Instance, Request};
-use super::{Phase, Position};
+use super::{Phase, Position, Whiteboard};
 use crate::key_notes::{completed, headline_note};
 use crate::templates::code;
-use crate::{Cluster, Node, Note, Observed};
+use crate::{Cluster, Node, Note};
 
 /// A key note of a lower rank is no result.
 const RANK_MIN: u8 = 3;
@@ -42,18 +42,20 @@ struct Told {
 pub(super) struct Teller<'a> {
     /// The state before the move.
     position: Position<'a>,
+    sentences: &'a str,
     told: Vec<Told>,
 }
 
 impl<'a> Teller<'a> {
-    pub(super) const fn new(position: Position<'a>) -> Self {
-        Self { position, told: Vec::new() }
+    pub(super) const fn new(position: Position<'a>, sentences: &'a str) -> Self {
+        Self { position, sentences, told: Vec::new() }
     }
 
     pub(super) fn observe(&mut self, world: &World<Cluster>, events: &[Event<Node>]) {
         for event in events {
             let Event::Note { node, note } = event else { continue };
-            let Some(told) = Told::of(world, self.position.observed, *node, note) else { continue };
+            let after = Position { world, ..self.position };
+            let Some(told) = Told::of(after, self.sentences, *node, note) else { continue };
             // A retry begins the story again.
             if told.part == Part::Act {
                 self.told.clear();
@@ -127,10 +129,10 @@ impl<'a> Teller<'a> {
 }
 
 impl Told {
-    fn of(world: &World<Cluster>, observed: &Observed, node: NodeId, note: &Note) -> Option<Self> {
+    fn of(after: Position<'_>, sentences: &str, node: NodeId, note: &Note) -> Option<Self> {
+        let Position { world, observed } = after;
         let (config, step) = (world.config(), world.steps());
-        let sentences = config.system.spec().whiteboard.sentences;
-        if sentences.is_empty() {
+        if config.system.spec().whiteboard.sentences.is_empty() {
             let key =
                 headline_note(world, observed, node, note).filter(|key| RANK_MIN <= key.rank)?;
             let order = usize::from(u8::MAX - key.rank);
@@ -167,6 +169,26 @@ impl Told {
             Some(Self { part, order, step, node, text, plural })
         })
     }
+}
+
+/// The lines that can change the steps of a move, without their sentences. An act allows a retry, and
+/// a result ends a wait.
+pub(super) fn deciding_lines(spec: &Whiteboard) -> String {
+    let heads = || {
+        spec.sentences.lines().filter_map(|line| {
+            let mut parts = line.split('\t');
+            parts.next().zip(parts.next())
+        })
+    };
+    let mut lines = String::new();
+    for (pattern, part) in heads() {
+        // The first line that matches counts, so those of one note stay together.
+        let may_act = heads().any(|(other, part)| part == "act" && code(other) == code(pattern));
+        if may_act || spec.is_timed {
+            lines.extend([pattern, "\t", part, "\t\n"]);
+        }
+    }
+    lines
 }
 
 /// Those who have heard a move, as the end of a sentence: `, heard only by s2.`

@@ -1,8 +1,11 @@
 //! ZooKeeper's moves: a client's next request, and its notification. The servers agree by themselves.
 
-use system_api::Button;
+use protocol::Micros;
 use system_api::whiteboard::{Mover, Phase, Whiteboard};
+use system_api::{Button, Config};
 use zookeeper::{CreateMode, Message, Op, ToServer, Watch};
+
+use crate::system::core_config;
 
 /// A step of the recipe for elections. Its other requests, such as the one that creates the parent,
 /// are part of the move before them.
@@ -15,6 +18,15 @@ fn op(message: &system_api::Message) -> Option<&Op> {
         return None;
     };
     Some(op)
+}
+
+/// The longest chain of timeouts: the servers miss their leader, back off in the election, and
+/// synchronise. Only then does the new leader begin to count a session's timeout.
+fn quiet_after(config: &Config) -> Micros {
+    let zookeeper::Config { zab, service, client, .. } = core_config(config);
+    let limits_us = zab.tick.0 * u64::from(zab.sync_limit + zab.init_limit);
+    let session_ms = client.timeout_ms.clamp(service.session_min_ms, service.session_max_ms);
+    Micros(limits_us + zab.notification_max.0 + session_ms * 1_000)
 }
 
 pub(crate) const WHITEBOARD: Whiteboard = Whiteboard {
@@ -52,6 +64,7 @@ pub(crate) const WHITEBOARD: Whiteboard = Whiteboard {
         Button::only_first("wait", "c", "Let its session expire"),
     ],
     is_timed: true,
+    quiet_after: Some(quiet_after),
     sentences: include_str!("whiteboard.txt"),
     ..Whiteboard::PLAIN
 };
