@@ -8,16 +8,19 @@
 mod candidates;
 mod symmetry;
 
+use std::cmp::Reverse;
 use std::collections::{BTreeSet, VecDeque};
 use std::hash::Hasher;
+use std::rc::Rc;
 
 use run_format::Solution;
-use sim::{FixedHasher, World};
-use system_api::Cluster;
-use system_api::whiteboard::{Position, waiting_messages};
+use scene::Order;
+use sim::{FixedHasher, Step, World};
+use system_api::whiteboard::{Position, Sketcher, waiting_messages};
+use system_api::{Cluster, Node, is_move};
 use verify::{Run, Script};
 
-use self::candidates::Breadth;
+use self::candidates::{Breadth, Candidate};
 use self::symmetry::Classes;
 use crate::input::command::{Command, next_time};
 use crate::story::script::ScriptProgress;
@@ -36,8 +39,12 @@ pub struct Solver {
     goal: usize,
     task: Solution,
     breadth: Breadth,
-    start: State,
-    frontier: VecDeque<State>,
+    sketcher: Sketcher,
+    start: Rc<State>,
+    /// The states of one depth that are yet to be expanded, the most promising first.
+    level: VecDeque<Waiting>,
+    /// The states of the next depth.
+    next_level: Vec<Waiting>,
     seen: BTreeSet<u64>,
     /// The last move of each state that was kept, with the index of the one before it.
     tree: Vec<(Option<usize>, String)>,
@@ -55,6 +62,24 @@ struct State {
     classes: Classes,
 }
 
+/// A state that is yet to be expanded. Most never are, so it is played again instead of being kept.
+#[derive(Clone)]
+struct Waiting {
+    parent: Rc<State>,
+    /// Its index in the tree. `None` for the start, which is its own parent.
+    index: Option<usize>,
+    rank: Rank,
+}
+
+/// The order of the states of one depth, lowest first. It changes only how soon a solution is found.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+struct Rank {
+    /// The violations so far and the actions that are done, which are often steps towards the goal.
+    progress: Reverse<usize>,
+    /// The moves that were heard by all or by nobody. Most harm needs nodes that disagree.
+    uniform_moves: usize,
+}
+
 impl Solver {
     /// `None` unless a task is open on the whiteboard.
     pub(crate) fn new(timeline: &Timeline, requests: usize) -> Option<Self> {
@@ -67,13 +92,20 @@ impl Solver {
             Classes::after(run.world(), progress.actions(), &script.saved_interventions());
         let mut start = State { run: run.clone(), index: None, depth: 0, requests, classes };
         follow_script(&mut start.run, &script);
+        let start = Rc::new(start);
         let listed = &progress.actions()[task].solution.moves;
         Some(Self {
             breadth: if listed.is_empty() { Breadth::Plain } else { Breadth::Listed },
             script,
             goal: progress.task()?.goal,
             task: progress.actions()[task].solution.clone(),
-            frontier: VecDeque::from([start.clone()]),
+            sketcher: Sketcher::new(run.world().config()),
+            level: VecDeque::from([Waiting {
+                parent: Rc::clone(&start),
+                index: None,
+                rank: Rank::default(),
+            }]),
+            next_level: Vec::new(),
             start,
             seen: BTreeSet::new(),
             tree: Vec::new(),
@@ -99,55 +131,82 @@ impl Solver {
 
     /// Whether no move leads to a state that it has not seen.
     pub fn is_exhausted(&self) -> bool {
-        self.frontier.is_empty()
+        self.level.is_empty() && self.next_level.is_empty()
     }
 
     /// Whether these commands reach the goal from the start of the search.
     pub fn is_solved_by(&self, commands: &[String]) -> bool {
-        let end = commands
-            .iter()
-            .try_fold(self.start.clone(), |state, command| self.after(&state, command));
-        end.is_some_and(|state| self.is_goal(&state))
+        let mut state = State::clone(&self.start);
+        for command in commands {
+            let next = steps_of(&state.run, command).and_then(|steps| self.after(&state, steps));
+            let Some(next) = next else { return false };
+            state = next;
+        }
+        self.is_goal(&state)
     }
 
-    /// Searches until it has [tried](Self::tried) this many moves in all. Returns the commands of a
-    /// shortest solution, if it finds one.
-    pub fn search(&mut self, tried_max: u64) -> Option<Vec<String>> {
-        while self.tried < tried_max
-            && let Some(state) = self.frontier.pop_front()
-        {
-            self.depth = state.depth;
-            let example = example(state.run.world(), state.requests);
-            for command in candidates::all(
-                Position::of(&state.run),
-                (&self.task, self.breadth),
-                &state.classes,
-                example,
-            ) {
-                self.tried += 1;
-                let Some(mut next) = self.after(&state, &command) else { continue };
-                if self.is_goal(&next) {
-                    return Some(self.path(state.index, command));
+    /// Tries the moves of one more state. Returns the commands of a shortest solution, if one of
+    /// them reaches the goal.
+    pub fn advance(&mut self) -> Option<Vec<String>> {
+        if self.level.is_empty() {
+            self.next_level.order_by_key(|waiting| waiting.rank);
+            self.level = std::mem::take(&mut self.next_level).into();
+        }
+        let waiting = self.level.pop_front()?;
+        let state = self.restore(&waiting);
+        self.depth = state.depth;
+        let position = Position::of(&state.run);
+        let example = example(position.world, state.requests);
+        let offered = (&self.task, self.breadth);
+        let candidates =
+            candidates::all(&self.sketcher, position, offered, &state.classes, example);
+        for Candidate { command, is_uniform } in candidates {
+            self.tried += 1;
+            let Some(next) = self.sketch(&state, &command) else { continue };
+            if self.is_goal(&next) {
+                let commands = self.path(state.index, command);
+                // The sketch of a wait may have ended too early.
+                if self.is_solved_by(&commands) {
+                    return Some(commands);
                 }
-                if self.seen.insert(self.fingerprint(&next.run)) {
-                    next.index = Some(self.tree.len());
-                    next.classes.refine(next.run.world(), &command);
-                    self.tree.push((state.index, command));
-                    self.frontier.push_back(next);
-                }
+            } else if self.seen.insert(self.fingerprint(&next.run)) {
+                let rank = Rank {
+                    progress: Reverse(next.run.violations().len() + closed_actions(&next.run)),
+                    uniform_moves: waiting.rank.uniform_moves + usize::from(is_uniform),
+                };
+                let index = Some(self.tree.len());
+                self.tree.push((state.index, command));
+                self.next_level.push(Waiting { parent: Rc::clone(&state), index, rank });
             }
         }
         None
     }
 
-    /// The state after a command. `None` if that is refused.
-    fn after(&self, state: &State, command: &str) -> Option<State> {
+    fn restore(&self, waiting: &Waiting) -> Rc<State> {
+        let Some(index) = waiting.index else { return Rc::clone(&waiting.parent) };
+        let (_, command) = &self.tree[index];
+        let mut state = self.sketch(&waiting.parent, command).expect("the move was made before");
+        state.index = Some(index);
+        state.classes.refine(state.run.world(), command);
+        Rc::new(state)
+    }
+
+    /// The state after a command that the search has chosen. `None` if that is refused.
+    fn sketch(&self, state: &State, command: &str) -> Option<State> {
         let world = state.run.world();
-        let at = next_time(world, world.now());
-        let (_, steps) = Command::read(Position::of(&state.run), at, command).ok()?;
+        let steps = if is_move(world, command) {
+            self.sketcher.steps(Position::of(&state.run), next_time(world, world.now()), command)
+        } else {
+            steps_of(&state.run, command)
+        };
+        self.after(state, steps?)
+    }
+
+    /// The state after the steps of a command.
+    fn after(&self, state: &State, steps: Vec<Step<Node>>) -> Option<State> {
         let mut next = state.clone();
         next.depth += 1;
-        next.requests += usize::from(has_request(world, &steps));
+        next.requests += usize::from(has_request(state.run.world(), &steps));
         let mut events = Vec::new();
         for step in steps {
             next.run.apply(&self.script, step, &mut events).ok()?;
@@ -173,7 +232,7 @@ impl Solver {
         let mut hasher = FixedHasher::default();
         hasher.write_u64(world.fingerprint_without_messages());
         hasher.write_u64(messages);
-        hasher.write_u64(run.actions().iter().filter(|action| action.is_open()).count() as u64);
+        hasher.write_usize(closed_actions(run));
         if world.config().system.spec().whiteboard.is_timed {
             hasher.write_u64(world.now().0);
         }
@@ -190,6 +249,17 @@ impl Solver {
         commands.reverse();
         commands
     }
+}
+
+fn closed_actions(run: &Run<Cluster>) -> usize {
+    run.actions().iter().filter(|action| !action.is_open()).count()
+}
+
+/// The steps that a command has when a user enters it. `None` if it is refused.
+fn steps_of(run: &Run<Cluster>, command: &str) -> Option<Vec<Step<Node>>> {
+    let at = next_time(run.world(), run.world().now());
+    let (_, steps) = Command::read(Position::of(run), at, command).ok()?;
+    Some(steps)
 }
 
 /// Plays the rest of an open move, and the actions whose conditions have come to hold.

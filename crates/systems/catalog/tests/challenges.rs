@@ -3,11 +3,15 @@
 use playback::{OpensAt, Simulation};
 use run_format::deck::{Content, Deck};
 use run_format::{SavedRun, link};
+use sim::{Step, World};
 use synod_catalog::challenges::{
     self, Advice, Draft, Purpose, Search, SearchProgress, SearchRequest,
 };
 use synod_catalog::decks::{self, CHALLENGES, tasks};
 use synod_catalog::{SYSTEMS, playground};
+use system_api::whiteboard::{Position, Sketcher, plan_move};
+use system_api::{Cluster, plain_choice};
+use verify::Run;
 use view_model::TaskState;
 
 /// Each level with its id. The last one cannot be won.
@@ -70,10 +74,11 @@ fn solution_wins_with_its_last_move_and_not_with_the_rule() {
 #[test]
 #[ignore = "slow: searches every level"]
 fn best_score_is_the_shortest() {
-    let mut confirmed = 0;
+    let mut open = Vec::new();
     for (id, run) in levels() {
-        // A move of ZooKeeper has up to 30,000 steps.
-        let tries = if run.system == "zookeeper" { 400 } else { test_tier::pick(6_000, 200_000) };
+        // A wait of ZooKeeper has thousands of steps.
+        let tries =
+            if run.system == "zookeeper" { 3_000 } else { test_tier::pick(20_000, 200_000) };
         let (written, progress) =
             (tasks::solution(&run).len(), search(&run, Purpose::Shortest(tries)));
         if let Some(Advice { commands, .. }) = &progress.advice {
@@ -81,9 +86,52 @@ fn best_score_is_the_shortest() {
             assert_eq!(attempt(&run, commands).1, TaskState::Solved, "{id}");
         }
         // It is the best, too, if there is none with one move fewer.
-        confirmed += usize::from(progress.advice.is_some() || progress.depth + 1 == written);
+        if progress.advice.is_none() && progress.depth + 1 != written {
+            open.push(id);
+        }
     }
-    assert!(16 <= confirmed, "{confirmed}");
+    // The first two take six moves, and the last cannot be won.
+    assert_eq!(open, ["ballot-reused", "old-term-commit", "raft"]);
+}
+
+#[test]
+fn sketch_has_the_steps_of_its_move() {
+    for (id, saved) in levels() {
+        let system = synod_catalog::find(&saved.system).unwrap().system;
+        let (mut run, script) = Run::<Cluster>::open(system, &saved).unwrap();
+        let mut events = Vec::new();
+        while run.step(&script, World::<Cluster>::TIME_MAX, &mut events).is_some() {}
+        let sketcher = Sketcher::new(run.world().config());
+        for command in tasks::solution(&saved) {
+            let (position, at) = (Position::of(&run), run.world().now());
+            let planned = |text: &str| Some(plan_move(position, at, text).ok()?.planned.steps);
+            for text in [command, "wait", "wait heard by nobody", "timeout s3"] {
+                assert!(sketcher.steps(position, at, text) == planned(text), "{id}: {text}");
+            }
+            let steps = match planned(command) {
+                Some(steps) => steps,
+                None => vec![Step { at, choice: plain_choice(run.world(), command).unwrap() }],
+            };
+            for step in steps {
+                run.apply(&script, step, &mut events).unwrap();
+            }
+        }
+    }
+}
+
+#[test]
+fn hint_does_not_depend_on_slices() {
+    for (id, moves) in [
+        ("second-vote", &[][..]),
+        ("longer-log-only", &[]),
+        ("logs-not-compared", &["timeout s3 heard by nobody"]),
+    ] {
+        let (simulation, _) = attempt(&level(id), moves);
+        let run = simulation.save(OpensAt::Start);
+        let mut sliced = Search::new(&SearchRequest::new(&run, Purpose::Hint)).unwrap();
+        let last = std::iter::repeat_with(|| sliced.advance(1)).find(|last| last.is_finished);
+        assert_eq!(last, Some(search(&run, Purpose::Hint)), "{id}");
+    }
 }
 
 #[test]

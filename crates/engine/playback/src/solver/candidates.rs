@@ -1,12 +1,14 @@
 //! The commands that the search tries in one state: the offers of the whiteboard with each choice of
 //! hearers, the crashes and restarts, and the late messages.
 
+use std::collections::BTreeSet;
+
 use protocol::{NodeId, NodeSet};
 use run_format::Solution;
 use run_format::solution::verb;
 use sim::World;
 use system_api::Cluster;
-use system_api::whiteboard::{self, Hearers, Offer, Options, Position, move_text};
+use system_api::whiteboard::{self, Hearers, Offer, Options, Position, Sketcher, move_text};
 use view_model::Verbs;
 
 use super::symmetry::Classes;
@@ -31,52 +33,83 @@ impl Breadth {
             Self::Late => matches!(word, "late" | "without replies"),
         }
     }
+
+    /// What its moves may leave undone, beginning with nothing.
+    fn endings(self, task: &Solution) -> Vec<Options> {
+        let plain = Options::default();
+        let mut endings = vec![plain];
+        if self.has(task, "without replies") {
+            endings.push(Options { holds_replies: true, ..plain });
+        }
+        if self.has(task, "before fsync") {
+            endings.push(Options { holds_disks: true, ..plain });
+        }
+        endings
+    }
+}
+
+/// A command to try.
+pub(super) struct Candidate {
+    pub(super) command: String,
+    /// Whether it is a plain move that all of its audience hear, or none.
+    pub(super) is_uniform: bool,
+}
+
+impl From<String> for Candidate {
+    fn from(command: String) -> Self {
+        Self { command, is_uniform: false }
+    }
 }
 
 /// The commands that a task offers, the plainest first. `example` is the value of a request.
 pub(super) fn all(
+    sketcher: &Sketcher,
     position: Position<'_>,
     (task, breadth): (&Solution, Breadth),
     classes: &Classes,
     example: &str,
-) -> Vec<String> {
+) -> Vec<Candidate> {
     let world = position.world;
     let nodes = || world.hosts().map(|(node, _)| node).filter(|node| classes.is_first(*node));
     let mut commands = Vec::new();
+    let endings = breadth.endings(task);
     let mut server_verbs: Vec<String> = Vec::new();
     for node in nodes().map(Some).chain([None]) {
         let is_client = node.is_some_and(|node| world.config().roster.is_client(node));
-        for offer in whiteboard::offers(position, node, example, &|command| task.offers(command)) {
+        for offer in sketcher.offers(position, node, example, &|command| task.offers(command)) {
             // A request that a server offers is the same move when its client offers it.
             let verb = verb(&offer.command).to_owned();
             if is_client && offer.command.contains('{') && server_verbs.contains(&verb) {
                 continue;
             }
             server_verbs.extend((!is_client).then_some(verb));
-            commands.extend(variants(world, &offer, classes, example));
+            commands.extend(variants(world, &offer, &endings, classes, example));
         }
     }
-    commands.extend(nodes().flat_map(|node| faults(world, node)));
+    commands.extend(nodes().flat_map(|node| faults(world, node)).map(Candidate::from));
     if breadth.has(task, "late") {
-        for late in whiteboard::late_messages(world).iter().filter(|late| late.obstacle.is_none()) {
-            commands.push(format!("send {}", late.name));
+        let mut contents = BTreeSet::new();
+        for late in whiteboard::late_messages(world) {
+            // Of equal messages on one link, any is as good as the newest.
+            if late.obstacle.is_some() || !contents.insert(world.fingerprint_of_message(late.id)) {
+                continue;
+            }
+            commands.push(format!("send {}", late.name).into());
             let is_copied = late.can_copy && breadth.has(task, "copy");
-            commands.extend(is_copied.then(|| format!("send copy of {}", late.name)));
+            commands.extend(is_copied.then(|| format!("send copy of {}", late.name).into()));
         }
     }
-    commands.retain(|command| task.offers(command));
-    for ending in ["without replies", "before fsync"] {
-        commands.retain(|command| breadth.has(task, ending) || !command.ends_with(ending));
-    }
+    commands.retain(|candidate| task.offers(&candidate.command));
     commands
 }
 
 fn variants(
     world: &World<Cluster>,
     offer: &Offer,
+    endings: &[Options],
     classes: &Classes,
     example: &str,
-) -> Vec<String> {
+) -> Vec<Candidate> {
     let Ok(act) = Verbs::fill(&offer.command, example) else { return Vec::new() };
     let parts = (1..offer.entries.unwrap_or(0)).map(|index| format!("{act} up to {index}"));
     let acts: Vec<String> = std::iter::once(act.clone()).chain(parts).collect();
@@ -91,14 +124,15 @@ fn variants(
     };
     let plain = Options::default();
     let mut commands = Vec::new();
-    for options in
-        [plain, Options { holds_replies: true, ..plain }, Options { holds_disks: true, ..plain }]
-    {
+    for options in endings.iter().copied() {
         for subset in subsets.iter().rev().filter(|subset| options == plain || !subset.is_empty()) {
             let hearers =
                 if *subset == offer.audience { Hearers::All } else { Hearers::Only(*subset) };
-            commands
-                .extend(acts.iter().map(|act| move_text(world.config(), act, hearers, options)));
+            let is_uniform = options == plain && (subset.is_empty() || hearers == Hearers::All);
+            for act in &acts {
+                let command = move_text(world.config(), act, hearers, options);
+                commands.push(Candidate { command, is_uniform });
+            }
         }
     }
     commands

@@ -9,6 +9,8 @@ use crate::decks::tasks;
 /// The most moves that are tried from where a reader is, and from each earlier position.
 const HINT_MOVES_MAX: u64 = 12_000;
 const EARLIER_MOVES_MAX: u64 = 1_500;
+/// The moves that are tried before the written solution, which may be the longer way from there.
+const FIRST_MOVES: u64 = 300;
 /// A hint tries this many times fewer where time passes, because a wait has hundreds of steps.
 const TIMED_COST: u64 = 30;
 
@@ -85,6 +87,8 @@ pub struct Search {
     tried_max: u64,
     /// The moves that were tried from later ones.
     tried_before: u64,
+    /// Whether the written solution is yet to be tried from the present position.
+    may_use_written: bool,
 }
 
 impl Search {
@@ -101,23 +105,26 @@ impl Search {
             Purpose::Shortest(tried_max) => *tried_max,
             Purpose::Hint => HINT_MOVES_MAX / cost_of_move(&simulation),
         };
-        Ok(Self { simulation, solvers, purpose: *purpose, tried_max, tried_before: 0 })
+        let may_use_written = *purpose == Purpose::Hint;
+        Ok(Self {
+            simulation,
+            solvers,
+            purpose: *purpose,
+            tried_max,
+            tried_before: 0,
+            may_use_written,
+        })
     }
 
     /// Tries about this many more moves, or fewer where they cost more.
     pub fn advance(&mut self, moves: u64) -> SearchProgress {
-        let until =
-            self.tried_max.min(self.tried() + moves.div_ceil(cost_of_move(&self.simulation)));
+        let until = self.tried() + moves.div_ceil(cost_of_move(&self.simulation));
         let mut commands = None;
-        while commands.is_none() && self.tried() < until {
-            let open = self.solvers.iter_mut().filter(|solver| !solver.is_exhausted());
-            let Some(solver) = open.min_by_key(|solver| solver.tried()) else { break };
-            commands = solver.search(solver.tried() + 1);
+        while commands.is_none() && self.tried() < until && !self.is_spent() {
+            commands = self.step();
         }
-        let commands = commands.or_else(|| self.rest_of_solution());
         let kept = self.simulation.interventions_made();
-        let is_spent =
-            self.tried_max <= self.tried() || self.solvers.iter().all(Solver::is_exhausted);
+        let is_spent = self.is_spent();
         let mut progress = SearchProgress {
             depth: self.solvers[0].depth(),
             late_depth: self.solvers.get(1).map(Solver::depth),
@@ -129,6 +136,24 @@ impl Search {
             progress.is_finished = self.take_back().is_none();
         }
         progress
+    }
+
+    /// Expands one state. Only counts decide what comes next, so the slices change no advice.
+    fn step(&mut self) -> Option<Vec<String>> {
+        let open = self.solvers.iter_mut().filter(|solver| !solver.is_exhausted());
+        if let Some(commands) = open.min_by_key(|solver| solver.tried())?.advance() {
+            return Some(commands);
+        }
+        let is_due =
+            FIRST_MOVES / cost_of_move(&self.simulation) <= self.tried() || self.is_spent();
+        if is_due && std::mem::take(&mut self.may_use_written) {
+            return self.rest_of_solution();
+        }
+        None
+    }
+
+    fn is_spent(&self) -> bool {
+        self.tried_max <= self.tried() || self.solvers.iter().all(Solver::is_exhausted)
     }
 
     fn tried(&self) -> u64 {
@@ -147,9 +172,6 @@ impl Search {
 
     /// The shortest end of the written solution that wins from here, which spares a reader the wait.
     fn rest_of_solution(&self) -> Option<Vec<String>> {
-        if self.purpose != Purpose::Hint {
-            return None;
-        }
         let script = self.simulation.script();
         let written = &script.actions()[script.task()?.action].solution.commands;
         let mut ends = (0..written.len()).rev().map(|start| &written[start..]);
@@ -162,6 +184,7 @@ impl Search {
         self.tried_before += self.tried();
         self.solvers = solvers_of(&self.simulation).ok()?;
         self.tried_max = EARLIER_MOVES_MAX / cost_of_move(&self.simulation);
+        self.may_use_written = true;
         Some(())
     }
 }
