@@ -369,3 +369,17 @@ fn read_at_past_revision_shows_that_version() {
     assert_eq!(node(&at_stop("etcd", "revisions", 3), "mode").note, "rev 4");
     assert_eq!(node(&at_stop("etcd", "revisions", 4), "mode").note, "rev 4 · was fast at rev 2");
 }
+
+#[test]
+fn client_shares_its_colour_with_its_znode() {
+    let scene = scene_after("election", &[], 3_000);
+    let layout = arrange(&scene, 1280.0, 610.0);
+    let tabs: Vec<Tone> = tree(&layout).cards.iter().filter_map(|card| card.owner_tone).collect();
+    assert_eq!(tabs[..3], [1, 2, 3].map(Tone::of_client));
+
+    let picture = svg::paint(&scene, &layout, &Theme::LIGHT);
+    for tone in tabs {
+        let fill = format!("fill=\"{}\"", Theme::LIGHT.fill(tone));
+        assert!(2 <= picture.matches(&fill).count(), "a box and a tab have {fill}");
+    }
+}

@@ -4,7 +4,7 @@
 use std::fmt;
 
 use crate::model::{
-    Actor, ActorId, GridColumn, GridRow, LogCell, LogRow, Packet, Panel, Scene, Shape, Tone,
+    Actor, ActorId, GridColumn, GridRow, Group, LogCell, LogRow, Packet, Panel, Scene, Shape, Tone,
 };
 
 /// A part of a scene that a sentence can be about. It displays as the page's `data-subject`.
@@ -148,6 +148,16 @@ impl Scene {
         }
     }
 
+    /// The colour that a client shares with the nodes that it owns, in a system with a tree.
+    pub fn client_tone(&self, id: ActorId) -> Option<Tone> {
+        if !self.panels.iter().any(|panel| matches!(panel, Panel::Tree(_))) {
+            return None;
+        }
+        let clients = self.actors.iter().filter(|actor| actor.group == Group::Client);
+        let (_, number) = clients.zip(1..).find(|(client, _)| client.id == id)?;
+        Some(Tone::of_client(number))
+    }
+
     /// The colour in which a subject is drawn, or `None` if the scene does not have it.
     pub fn tone_of(&self, subject: &Subject) -> Option<Tone> {
         match subject {
@@ -156,7 +166,7 @@ impl Scene {
                 Some(match actor.shape {
                     _ if actor.lifecycle.is_down() => Tone::Bad,
                     Shape::Spiked => Tone::Bad,
-                    Shape::Card | Shape::Box => Tone::Plain,
+                    Shape::Card | Shape::Box => self.client_tone(*id).unwrap_or_default(),
                     Shape::Hexagon | Shape::Circle | Shape::Diamond => actor.tone,
                 })
             }

@@ -116,9 +116,16 @@ impl Look {
         });
         let inscription = placement.inscription(actor);
         let owned = |(text, position): (&str, _)| (text.to_owned(), position);
+        // A client's box has its own colour or none. Its label says how it fares.
+        let tone = match actor.shape {
+            Shape::Card => scene.client_tone(actor.id).unwrap_or_default(),
+            Shape::Circle | Shape::Hexagon | Shape::Diamond | Shape::Spiked | Shape::Box => {
+                actor.tone
+            }
+        };
         Self {
             classes: [
-                Some(tone_class(actor.tone)),
+                Some(tone_class(tone)),
                 Some(lifecycle_class(actor.lifecycle)),
                 shape_class(actor.shape),
                 (!actor.alert.is_empty()).then_some("has-alert"),

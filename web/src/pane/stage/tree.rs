@@ -148,6 +148,9 @@ fn Card(props: &CardProps) -> Html {
                     None,
                 ) }
             }
+            if let Some((tab, tone)) = card.owner_tab() {
+                { rounded(classes!("tree-tab", tone_class(tone)), tab, TreeCard::TAB_CORNER, None) }
+            }
             { for card.texts.iter().map(text) }
             if let Some(bar) = &card.gauge {
                 { gauge(bar, card_gauge_ids(props.slot, card), props.thumbnail_us) }

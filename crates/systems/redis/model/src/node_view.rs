@@ -36,7 +36,7 @@ pub(crate) fn node_view(world: &World<Cluster>, locks: &LockHistory, id: NodeId)
 }
 
 fn colour(world: &World<Cluster>, client: NodeId) -> Tone {
-    Tone::Term(world.redis().client_number(client).into())
+    Tone::of_client(world.redis().client_number(client).into())
 }
 
 fn joined(parts: impl IntoIterator<Item = Option<String>>) -> scene::Parts {

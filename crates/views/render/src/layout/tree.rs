@@ -134,6 +134,8 @@ pub struct TreeCard {
     pub change: TreeChange,
     /// The semantic colour.
     pub tone: Tone,
+    /// The colour of the client that owns the node.
+    pub owner_tone: Option<Tone>,
     /// The place of the card in the spotlight.
     pub prominence: Prominence,
     /// The full name and description, which screen readers read too.
@@ -145,6 +147,16 @@ impl TreeCard {
     pub const CORNER: f64 = 9.0;
     /// The distance between the two lines of a double outline.
     pub const INNER: f64 = 3.0;
+    /// The radius of the corners of [`Self::owner_tab`].
+    pub const TAB_CORNER: f64 = 4.0;
+
+    /// The tab in the owner's colour, relative to the centre. It stands on the left edge, so the
+    /// fill and the outline still say whether the node leads or is wrong.
+    pub fn owner_tab(&self) -> Option<(Rect, Tone)> {
+        let outline = self.outline();
+        let tab = Rect::new(outline.x - 5.0, outline.y + 5.0, 11.0, outline.height - 10.0);
+        Some((tab, self.owner_tone?))
+    }
 
     /// The box, relative to its centre.
     pub fn outline(&self) -> Rect {

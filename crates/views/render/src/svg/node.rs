@@ -49,7 +49,7 @@ pub(super) fn paint(
                 &Theme { soft: arc, ..*theme },
             );
         }
-        body(out, actor, placement, radius, theme);
+        body(out, scene, actor, placement, radius, theme);
     }
     if actor.lifecycle == Lifecycle::Paused {
         paused(out, placement.badge(), theme);
@@ -74,10 +74,17 @@ fn frame_style(actor: &Actor, placement: &Placement, theme: &Theme) -> Option<St
     })
 }
 
-fn body(out: &mut String, actor: &Actor, placement: &Placement, radius: f64, theme: &Theme) {
+fn body(
+    out: &mut String,
+    scene: &Scene,
+    actor: &Actor,
+    placement: &Placement,
+    radius: f64,
+    theme: &Theme,
+) {
     let tone = match actor.shape {
         Shape::Spiked => Tone::Bad,
-        Shape::Card | Shape::Box => Tone::Plain,
+        Shape::Card | Shape::Box => scene.client_tone(actor.id).unwrap_or_default(),
         Shape::Circle | Shape::Hexagon | Shape::Diamond => actor.tone,
     };
     let width = if actor.shape == Shape::Hexagon { 3.0 } else { 1.6 };

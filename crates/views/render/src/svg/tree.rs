@@ -76,6 +76,10 @@ fn card(out: &mut String, card: &TreeCard, at_us: u64, theme: &Theme) {
         let (inner, corner) = (card.outline().inflated(-TreeCard::INNER), TreeCard::CORNER);
         write_box(out, inner, corner - TreeCard::INNER, &style("none", colour, 1.0, "none"));
     }
+    if let Some((tab, tone)) = card.owner_tab() {
+        let fill = theme.at(card.prominence).fill(tone);
+        write_box(out, tab, TreeCard::TAB_CORNER, &style(fill, theme.soft, 1.0, "none"));
+    }
     let is_deleted = card.change == TreeChange::Deleted;
     for label in &card.texts {
         let is_name = label.face == Face::Name;

@@ -274,11 +274,11 @@ fn fill(piece: &Piece<'_>, lanes: &Lanes) -> Fill {
 
 /// The colour of a leader or a holder. In the picture a server has that of its term.
 fn tone(value: &LaneValue, lanes: &Lanes) -> Option<Tone> {
-    if let LaneValue::Leader { epoch: epoch @ 1.., .. } = *value {
-        return Some(Tone::Term(epoch));
+    if let LaneValue::Holder(client) = *value {
+        return Some(Tone::of_client(number(client, lanes)));
     }
-    let (LaneValue::Leader { node, .. } | LaneValue::Holder(node)) = *value else { return None };
-    Some(Tone::Term(number(node, lanes)))
+    let LaneValue::Leader { node, epoch, .. } = *value else { return None };
+    Some(Tone::Term(if epoch == 0 { number(node, lanes) } else { epoch }))
 }
 
 /// The number of a node within its group, from 1. Unlike its id, it is the same in a compared run

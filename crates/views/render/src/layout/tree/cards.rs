@@ -87,6 +87,7 @@ fn card(scene: &Scene, panel: &TreePanel, item: &Item, content: &Content, slot: 
         Some((gauge, area)) => Some(GaugeBar::inline(gauge, area)),
         None => None,
     };
+    let owner = node.owner.and_then(|owner| panel.watchers.get(owner as usize));
     TreeCard {
         item: TreeItem::Node(node.id),
         key,
@@ -97,6 +98,7 @@ fn card(scene: &Scene, panel: &TreePanel, item: &Item, content: &Content, slot: 
         shape: node.shape,
         change: node.change,
         tone: node.tone,
+        owner_tone: owner.and_then(|owner| scene.client_tone(owner.actor)),
         prominence: prominence(scene, panel, item.node),
         tooltip: describe(node),
     }
@@ -164,6 +166,7 @@ fn fold(item: TreeItem, key: String, count: usize, bounds: Rect) -> TreeCard {
         shape: TreeShape::Dotted,
         change: TreeChange::None,
         tone: Tone::Plain,
+        owner_tone: None,
         prominence: Prominence::Normal,
         tooltip: format!("{count} more: show the next one"),
     }

@@ -63,6 +63,7 @@ pub(super) fn lay_out(scene: &Scene, panel: &TreePanel, frame: &Frame) -> Vec<Tr
             shape: TreeShape::Dashed,
             change: TreeChange::None,
             tone: Tone::Plain,
+            owner_tone: scene.client_tone(position.id),
             prominence: Prominence::Receded,
             tooltip: format!("An {title} of {client}. {} stays until it ends", node.path),
         }
