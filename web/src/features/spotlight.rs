@@ -25,6 +25,7 @@ pub(crate) fn refresh(session: &mut Session, view: &ViewState) {
         Some(experiment) => Some(Cue::Caption(experiment.answer.to_owned())),
         None => runs.in_order().iter().find_map(|pane| pane.run.simulation.captions().cue()),
     };
+    let is_answer = runs.active.answered.is_some();
     let (active, explanation) = (runs.active.slot, view.explanation.content.as_deref());
     for pane in runs.iter_mut() {
         let scene = &pane.data.frame.scene;
@@ -34,6 +35,8 @@ pub(crate) fn refresh(session: &mut Session, view: &ViewState) {
             Some(_) => Spotlight::default(),
             None => pane.run.simulation.captions().spotlight(cue.as_ref(), scene),
         };
+        // The answer of an experiment has an author, but the playground is free play.
+        spotlight.is_written &= !is_answer;
         spotlight.subjects.retain(|it| is_drawn(it, scene, &pane.data.layout, arrangement));
         pane.set_spotlight(spotlight);
     }

@@ -53,6 +53,8 @@ pub struct Spotlight {
     pub context: Vec<Subject>,
     /// The roles and the [facts](Actor::facts) of subjects that the sentence names.
     pub facts: Vec<(ActorId, String)>,
+    /// Whether an author has written the stop. Only then may the facts of its subjects grow.
+    pub is_written: bool,
 }
 
 /// How prominently a part of the picture is drawn.

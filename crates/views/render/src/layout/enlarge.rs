@@ -1,8 +1,8 @@
 //! Enlarges the facts that a caption is about, as far as the space around them allows: lines in the
 //! labels of nodes, and the card of a key.
 //!
-//! It is the last step of a layout, and moves nothing else. A run that plays has no spotlight, so
-//! labels change their size only at a stop.
+//! It is the last step of a layout, and moves nothing else. Labels grow only at a stop that an
+//! author has written. In free play they all keep one size.
 
 use scene::geometry::{Point, Rect};
 use scene::{Actor, Lifecycle, Prominence, Scene, Shape, Tone};
@@ -20,8 +20,10 @@ const MODEST_FACTOR: f64 = 1.3;
 const CLEARANCE: f64 = 3.0;
 
 pub(super) fn subjects(scene: &Scene, layout: &mut Layout) {
-    key_card(scene, layout);
-    labels(scene, layout);
+    if scene.spotlight.is_written {
+        key_card(scene, layout);
+        labels(scene, layout);
+    }
 }
 
 fn labels(scene: &Scene, layout: &mut Layout) {
@@ -277,6 +279,8 @@ mod tests {
         scene.actors[3].tally = None;
         let before = arrange(&scene, 948.0, 430.0);
         scene.spotlight.subjects.push(Subject::Actor(3));
+        assert_eq!(arrange(&scene, 948.0, 430.0).placements, before.placements, "in free play");
+        scene.spotlight.is_written = true;
         let after = arrange(&scene, 948.0, 430.0);
 
         assert_eq!(after.placements[..3], before.placements[..3]);
@@ -293,6 +297,7 @@ mod tests {
         scene.actors[3].tally = None;
         let before = arrange(&scene, 948.0, 430.0).placements.swap_remove(3).label;
         scene.spotlight.subjects.push(Subject::Actor(3));
+        scene.spotlight.is_written = true;
         let role = scene.actors[3].role.as_str().to_owned();
         for (named, expected) in [
             (None, [false, true, true]),

@@ -265,6 +265,7 @@ impl<'a> Captions<'a> {
         let mut spotlight = self.subjects(cue, scene);
         if let Some(cue) = cue {
             spotlight.facts = cue.facts(&spotlight, scene);
+            spotlight.is_written = true;
         }
         spotlight
     }
