@@ -256,3 +256,14 @@ fn detects_a_card_in_the_way() {
     let defects = tree_defects(&scene, &layout).join("\n");
     assert!(defects.contains(" covers ") && defects.contains(" crosses "), "{defects}");
 }
+
+#[test]
+fn leader_that_no_client_reaches_says_so() {
+    let mut sim = crate::harness::Sim::open(&synod_catalog::playground::start("raft").unwrap());
+    sim.run_for(400_000);
+    assert_eq!(sim.0.faults().request_at(0).unwrap().obstacle, None);
+    sim.intervene("partition s1 s5");
+    let verbs = sim.0.faults().request_at(0).unwrap();
+    assert_eq!(verbs.obstacle.as_deref(), Some("No client reaches s1."));
+    assert_eq!(verbs.actions, []);
+}

@@ -9,6 +9,8 @@ pub struct Verbs {
     pub actions: Vec<MenuAction>,
     /// The first text of the field, if a command has a placeholder: `x = 7`, or only a value.
     pub example: Option<&'static str>,
+    /// Why its usual request is missing: `No client reaches s1.`
+    pub obstacle: Option<String>,
 }
 
 impl Verbs {

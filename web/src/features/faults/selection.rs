@@ -89,7 +89,7 @@ fn of_node(pane: &Pane, intent: &Callback<Intent>) -> Html {
         vec!["crash"]
     } else if has_leases && (is_candidate || verbs.actions.len() <= 2) {
         vec!["crash", "cut", "pause"]
-    } else if verbs.actions.is_empty() {
+    } else if verbs.actions.is_empty() && verbs.obstacle.is_none() {
         vec!["crash", "cut", "slow"]
     } else {
         vec!["crash", "cut"]
@@ -103,9 +103,14 @@ fn of_node(pane: &Pane, intent: &Callback<Intent>) -> Html {
         || pane.run.origin == Origin::EditedSlide;
     let lit = if let Some(Act::Press(_, verb)) = pane.lit { Some(verb) } else { None };
     let form = html! {
-        if has_verbs && !verbs.actions.is_empty() {
-            <VerbForm verbs={Verbs::clone(verbs)} {lit} intent={intent.clone()} />
-        }
+        <>
+            if let Some(obstacle) = verbs.obstacle.clone() {
+                <p class="obstacle">{ obstacle }</p>
+            }
+            if has_verbs && !verbs.actions.is_empty() {
+                <VerbForm verbs={Verbs::clone(verbs)} {lit} intent={intent.clone()} />
+            }
+        </>
     };
     if has_verbs && is_client {
         html! { <>{ form }{ queue }{ faults }</> }

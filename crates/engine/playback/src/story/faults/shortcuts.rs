@@ -9,6 +9,7 @@ use super::Faults;
 
 impl Faults<'_> {
     /// The system's request at this node if it leads, by a client that reaches it, and if possible an idle one.
+    /// If none reaches it, there is only an obstacle.
     pub fn request_at(&self, node: ActorId) -> Option<Verbs> {
         let (world, leader) = (self.world, NodeId(node));
         let system = world.config().system;
@@ -18,7 +19,11 @@ impl Faults<'_> {
         let only_leader: NodeSet = [leader].into_iter().collect();
         let clients =
             self.roster().clients().filter(|client| outage(world, *client, only_leader).is_none());
-        let client = clients.min_by_key(|client| system.wait(world, *client).is_some())?;
+        let Some(client) = clients.min_by_key(|client| system.wait(world, *client).is_some())
+        else {
+            let obstacle = format!("No client reaches {}.", world.display_name(leader));
+            return Some(Verbs { obstacle: Some(obstacle), ..Verbs::default() });
+        };
         let command = format!(
             "{} {}",
             world.name(client),
@@ -35,6 +40,7 @@ impl Faults<'_> {
         action.disabled.is_none().then(|| Verbs {
             actions: vec![MenuAction { command, ..action }],
             example: Some(example),
+            obstacle: None,
         })
     }
 

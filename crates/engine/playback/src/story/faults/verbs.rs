@@ -43,7 +43,7 @@ impl Faults<'_> {
             }
         }
         let has_field = actions.iter().any(|action| action.command.contains('{'));
-        Verbs { actions, example: has_field.then_some(example) }
+        Verbs { actions, example: has_field.then_some(example), obstacle: None }
     }
 
     /// Each request gets another value, so that the picture can tell them apart.
