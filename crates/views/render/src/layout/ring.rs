@@ -10,7 +10,7 @@ mod polygon;
 use std::rc::Rc;
 
 use figure::{Fitted, Formation};
-use polygon::Edge;
+use polygon::{Edge, Rotation};
 use scene::geometry::{Point, Rect, to_f64};
 use scene::{Actor, ActorId, Group, Order, Scene};
 
@@ -229,7 +229,9 @@ impl<'a> NodeGroup<'a> {
     ) -> Self {
         let peers = peers_and_others(scene, part).0.len();
         let outer = if index == 0 { Edge::Left } else { Edge::Right };
-        let figures = Formation::all(peers, part.actors.len() - peers, outer, far_edge, detail);
+        let rotation = if part.side.is_some() { Rotation::Any } else { Rotation::Upright };
+        let clients = part.actors.len() - peers;
+        let figures = Formation::all(peers, clients, outer, far_edge, rotation, detail);
         Self { part, peers, figures }
     }
 

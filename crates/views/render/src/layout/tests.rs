@@ -132,6 +132,19 @@ fn ring_fills_desktop_viewport() {
 }
 
 #[test]
+fn narrower_stage_does_not_turn_the_ring() {
+    for servers in 3..=7 {
+        let direction = |width| {
+            let nodes = arrange(&scene(servers, 2), width, 430.0).placements;
+            nodes[0].centre.direction_to(nodes[1].centre)
+        };
+        for width in [300.0, 360.0, 480.0, 640.0] {
+            assert!(direction(width).distance(direction(1280.0)) < 0.01, "{servers} at {width}");
+        }
+    }
+}
+
+#[test]
 fn state_change_keeps_positions() {
     let (full, mut bare) = (scene(5, 1), scene(5, 1));
     bare.actors.iter_mut().for_each(|actor| (actor.state, actor.tally) = (Vec::new(), None));

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use scene::geometry::{Point, Rect, clamp, to_f64};
 
 use super::Detail;
-use super::polygon::{Edge, Polygon, Slot};
+use super::polygon::{Edge, Polygon, Rotation, Slot};
 use crate::layout::cell::Axis;
 
 /// The edges at which the clients can stand, each with its preference.
@@ -106,6 +106,7 @@ impl Formation {
         clients: usize,
         outer: Edge,
         far: Option<Edge>,
+        rotation: Rotation,
         detail: &Detail,
     ) -> Vec<Self> {
         let mut choices: Vec<(Vec<Line>, f64)> = Vec::new();
@@ -127,7 +128,7 @@ impl Formation {
         }
         choices.extend((clients == 0).then(|| (Vec::new(), 1.0)));
         let mut figures = Vec::new();
-        for polygon in Polygon::all(peers, detail).into_iter().map(Rc::new) {
+        for polygon in Polygon::all(peers, rotation, detail).into_iter().map(Rc::new) {
             let figure =
                 |(lines, preference): &(Vec<Line>, f64)| Self::new(&polygon, lines, *preference);
             figures.extend(choices.iter().map(figure));

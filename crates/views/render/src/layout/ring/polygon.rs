@@ -51,6 +51,15 @@ impl Edge {
     }
 }
 
+/// How a polygon may stand.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Rotation {
+    /// On one of its edges, so that each node has the same place on every stage.
+    Upright,
+    /// However it fits best.
+    Any,
+}
+
 /// A node with its label, relative to the centre of the node.
 #[derive(Clone, Copy)]
 pub(super) struct Slot {
@@ -120,7 +129,7 @@ pub(super) struct Polygon {
 
 impl Polygon {
     /// The polygons with this many vertices: each rotation, with each way to place the labels.
-    pub(super) fn all(count: usize, detail: &Detail) -> Vec<Self> {
+    pub(super) fn all(count: usize, rotation: Rotation, detail: &Detail) -> Vec<Self> {
         if count < 2 {
             let alone = |(edge, preference)| {
                 let vertex = (Point::default(), Slot::new(detail.radius, detail.label, edge));
@@ -128,20 +137,23 @@ impl Polygon {
             };
             return [(Edge::Bottom, 1.0), (Edge::Right, 0.98), (Edge::Top, 0.98)].map(alone).into();
         }
-        let rotations = if count.is_multiple_of(2) {
+        let mut angles = if count.is_multiple_of(2) {
             vec![(0.0, if count == 2 { 1.0 } else { 0.97 }), (-PI / to_f64(count), 1.0)]
         } else {
             vec![(0.0, 1.0), (-FRAC_PI_2, 0.75), (FRAC_PI_2, 0.75)]
         };
-        let variants = |(rotation, preference)| {
-            BESIDE.map(|beside| Self { preference, ..Self::new(count, detail, rotation, beside) })
+        // Two nodes form a line, which follows the shape of the stage.
+        if rotation == Rotation::Upright && 2 < count {
+            angles.retain(|(_, preference)| 1.0 <= *preference);
+        }
+        let variants = |(angle, preference)| {
+            BESIDE.map(|beside| Self { preference, ..Self::new(count, detail, angle, beside) })
         };
-        rotations.into_iter().flat_map(variants).collect()
+        angles.into_iter().flat_map(variants).collect()
     }
 
-    fn new(count: usize, detail: &Detail, rotation: f64, beside: (f64, f64)) -> Self {
-        let corner =
-            |index| unit_vector(rotation - FRAC_PI_2 + TAU * to_f64(index) / to_f64(count));
+    fn new(count: usize, detail: &Detail, angle: f64, beside: (f64, f64)) -> Self {
+        let corner = |index| unit_vector(angle - FRAC_PI_2 + TAU * to_f64(index) / to_f64(count));
         let vertex = |index: usize| {
             let at = corner(index);
             let is_beside = (beside.0..beside.1).contains(&at.x.abs());
