@@ -126,6 +126,27 @@ fn names_are_whole_and_placed_alike() {
     }
 }
 
+#[test]
+fn names_stay_whole_in_a_partition() {
+    let mut run = playground::start("zookeeper").unwrap();
+    for (id, name) in [("s1", "Frankfurt"), ("s2", "Dublin"), ("s3", "Stockholm")] {
+        run.names.set(id, name).unwrap();
+    }
+    for alone in ["s1", "s2", "s3"] {
+        let mut sim = Sim::open(&run);
+        sim.seek(Seek::SavedPosition);
+        sim.intervene(&format!("partition {alone}"));
+        let scene = sim.frame().scene;
+        for (width, height) in [(770.0, 420.0), (948.0, 430.0), DESKTOP] {
+            let layout = layout::tree::arrange(&scene, width, height);
+            for server in &layout.placements[..3] {
+                let lines: Vec<&str> = server.label.lines.iter().map(|line| &*line.text).collect();
+                assert_eq!(lines, [scene.shown_name(server.id)], "{alone} alone at {width}");
+            }
+        }
+    }
+}
+
 /// The texts of the player at the playhead: the picture, the caption, the strip, the diagram
 /// and "Why?".
 fn texts(sim: &mut Sim) -> Vec<String> {

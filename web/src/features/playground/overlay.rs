@@ -92,15 +92,19 @@ fn heal_buttons(pane: &Pane, intent: &Callback<Intent>) -> Vec<Html> {
     repairs.into_iter().map(button).collect()
 }
 
-/// The point of a cluster's first wall at which a button covers least of the nodes.
+/// The point of a cluster's first wall at which a button covers least of the nodes and headings.
 fn free_place_on_wall(layout: &Layout) -> Option<Point> {
     let wall = layout.partition.walls.first()?;
+    // The button keeps its size while the picture shrinks.
+    let half = Point::new(HEAL.x / layout.zoom, HEAL.y / layout.zoom);
     let covered = |at: &Point| -> f64 {
-        let button = Rect::around(*at, HEAL);
-        layout.placements.iter().map(|node| shared_area(&occupied(node), &button)).sum()
+        let button = Rect::around(*at, half);
+        let headings = layout.partition.headings().map(|line| line.area);
+        let areas = layout.placements.iter().map(occupied).chain(headings);
+        areas.map(|area| shared_area(&area, &button)).sum()
     };
-    let places = [0.15, 0.3, 0.5, 0.7, 0.85].map(|fraction| wall.pose(fraction).0);
-    places.into_iter().min_by(|one, other| covered(one).total_cmp(&covered(other)))
+    let places = (3..=17).map(|step| wall.pose(f64::from(step) / 20.0).0);
+    places.min_by(|one, other| covered(one).total_cmp(&covered(other)))
 }
 
 /// What is drawn of a node. Its frame may reserve far more room.

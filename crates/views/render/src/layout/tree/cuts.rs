@@ -5,14 +5,14 @@ use scene::geometry::{Point, Rect};
 use scene::{ActorId, Prominence, Scene};
 
 use super::frame::{ActorPosition, Frame};
-use super::{LineKind, TreeLayout, TreeLine};
+use super::{LineKind, TreeCard, TreeLayout, TreeLine};
 use crate::layout::cell::Axis;
 use crate::layout::{Layout, Route, partition};
 
 /// The length of a client's wall, if its column is wide enough.
 const WALL_LENGTH: f64 = 124.0;
-/// The distance of the servers' repair button from their area.
-const BUTTON_OFFSET: Point = Point::new(40.0, 16.0);
+/// Half the size of a repair button, with its margins.
+const BUTTON: Point = Point::new(40.0, 16.0);
 
 /// The place of a button that heals a cut.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -52,14 +52,20 @@ fn wall_centre(frame: &Frame, client: &ActorPosition) -> Point {
 }
 
 /// One button for each cut. Rows have no room for any.
-pub(super) fn repairs(scene: &Scene, frame: &Frame) -> Vec<Repair> {
+pub(super) fn repairs(scene: &Scene, frame: &Frame, cards: &[TreeCard]) -> Vec<Repair> {
     if frame.axis == Axis::Rows {
         return Vec::new();
     }
     let mut repairs = Vec::new();
     if !frame.regions.is_empty() {
-        let at = Point::new(frame.group.right() + BUTTON_OFFSET.x, frame.group.y + BUTTON_OFFSET.y);
-        repairs.push(Repair { at, client: None });
+        let top = Point::new(frame.group.right(), frame.group.y).offset(BUTTON.x, BUTTON.y);
+        // The root of the tree may stand right beside the servers.
+        let is_free = |at: &Point| {
+            let button = Rect::around(*at, BUTTON);
+            !cards.iter().any(|card| card.bounds.overlaps(&button))
+        };
+        let mut places = (0..8).map(|step| top.offset(0.0, f64::from(step) * BUTTON.y));
+        repairs.push(Repair { at: places.find(is_free).unwrap_or(top), client: None });
     }
     let mut sides = Vec::new();
     for client in frame.clients.iter().filter(|client| is_cut_off(scene, frame, client.id)) {

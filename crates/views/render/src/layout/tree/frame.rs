@@ -265,7 +265,7 @@ impl Request {
         let needed = to_f64(self.servers.len()) * 21.0 + 16.0;
         let mut width = clamp(needed.max(size.x * 0.23), 168.0, 210.0);
         if self.has_named_server {
-            width = clamp(size.x * 0.3, width, 300.0);
+            width = clamp(size.x * 0.36, width, 320.0);
         }
         // If the servers can spare it, the branches get more room to pass below them.
         let room = leaves_top - top - 26.0;

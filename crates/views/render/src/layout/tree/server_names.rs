@@ -8,6 +8,7 @@ use super::TreeText;
 use super::frame::{ActorPosition, Frame};
 use super::label_writer::LabelWriter;
 use crate::layout::{Anchor, Body, Label, name};
+use crate::measure::{self, Face};
 
 /// The distance between a server and its name.
 const GAP: f64 = 3.0;
@@ -28,7 +29,7 @@ pub(super) fn lay_out(
     for server in &frame.servers {
         let body = Body::Node { radius: server.radius };
         let actor = scene.actor(server.id).filter(|actor| names.is_label_of(actor, body));
-        let label = actor.and_then(|actor| place(actor, server, frame, &taken));
+        let label = actor.and_then(|actor| place(scene, actor, server, frame, &taken));
         // Two names in a row must not read as one.
         let widened = |area: Rect| Rect { x: area.x - GAP, width: area.width + 2.0 * GAP, ..area };
         taken.extend(label.as_ref().map(|label| widened(label.bounds)));
@@ -37,16 +38,30 @@ pub(super) fn lay_out(
     labels
 }
 
+/// The width for a name in a row with these others: an equal share, and what they leave of theirs.
+fn share_of_row(width: f64, others: &[&str]) -> f64 {
+    let equal = width / to_f64(others.len() + 1);
+    let needs = others.iter().map(|name| (measure::width(name, Face::Role) + GAP).min(equal));
+    width - needs.sum::<f64>()
+}
+
 /// The fullest form of a name that is free on some side of its server.
-fn place(actor: &Actor, server: &ActorPosition, frame: &Frame, taken: &[Rect]) -> Option<Label> {
+fn place(
+    scene: &Scene,
+    actor: &Actor,
+    server: &ActorPosition,
+    frame: &Frame,
+    taken: &[Rect],
+) -> Option<Label> {
     let mut regions = frame.regions.iter().map(|region| region.area);
     let bounds = regions.find(|area| area.contains(server.centre)).unwrap_or(frame.group);
     let peers: Vec<_> = frame.servers.iter().filter(|peer| bounds.contains(peer.centre)).collect();
     let is_upper = peers.iter().all(|peer| server.centre.y <= peer.centre.y + 1.0)
         && peers.iter().any(|peer| server.centre.y + 1.0 < peer.centre.y);
-    // The servers of a row share its width.
-    let row = peers.iter().filter(|peer| (peer.centre.y - server.centre.y).abs() < 1.0).count();
-    let share = bounds.width / to_f64(row.max(1)) - GAP;
+    let row = peers.iter().filter(|peer| (peer.centre.y - server.centre.y).abs() < 1.0);
+    let others: Vec<&str> =
+        row.filter(|peer| peer.id != server.id).map(|peer| scene.shown_name(peer.id)).collect();
+    let share = share_of_row(bounds.width, &others) - GAP;
     let body = Rect::square(server.centre, server.radius + GAP);
     let widths = WIDTHS.map(|width| width.min(share));
     let is_whole =
