@@ -92,7 +92,7 @@ fn previous_request_is_no_step() {
 #[test]
 #[ignore = "slow: replays runs to test their causes"]
 fn earlier_commit_is_no_step() {
-    assert_no_step_has(&json("why", "ack-before-disk", &[]), "0x100000001");
+    assert_no_step_has(&json("why", "ack-before-disk", &[]), "1:1");
 }
 
 #[test]
@@ -161,7 +161,7 @@ fn return_of_a_leader_needs_its_departure() {
         ]"#;
     let answer = json("why", file, &["--at", "2039ms"]);
     assert_eq!(answer["event"], "s2 becomes the leader, after a gap of 13 ms.");
-    assert!(causes(&answer).contains(&"s2 is asked to run “transfer s3”."), "{answer}");
+    assert!(causes(&answer).contains(&"s2 is asked to hand its leadership to s3."), "{answer}");
 }
 
 #[test]

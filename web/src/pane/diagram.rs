@@ -364,7 +364,7 @@ impl DiagramState {
         for span in diagram.spans.iter().rev().filter(|it| is_request(&it.kind)).take(REQUESTS_MAX)
         {
             let input = diagram.steps.iter().find(|it| it.step == span.step).map(|it| &it.input);
-            let name = if let Some(StepInput::Command(command)) = input {
+            let name = if let Some(StepInput::Command { command, .. }) = input {
                 command
             } else {
                 span.node.map_or("", |node| diagram.name(node))

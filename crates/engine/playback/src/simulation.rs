@@ -184,7 +184,11 @@ impl Simulation {
 
     /// The servers that are hidden until they are added.
     fn spares(&self) -> NodeSet {
-        if self.has_spares { Faults::of(&self.timeline).spares() } else { NodeSet::default() }
+        if self.has_spares {
+            crate::story::faults::spares(Faults::of(&self.timeline).world)
+        } else {
+            NodeSet::default()
+        }
     }
 
     /// The outcome of the last intervention, while the playhead is at its stop, or at the later

@@ -3,7 +3,7 @@
 use std::fmt::Debug;
 
 use protocol::NodeId;
-use sim::World;
+use sim::{Sentence, World};
 use verify::ActionError;
 
 use crate::{Button, Cluster, Config, Message, Syntax};
@@ -55,6 +55,10 @@ pub trait CommandLine: Debug {
     }
     /// What a command does, as a sentence without its subject, if quoting it would not explain that.
     fn effect(&self, _command: &Message) -> Option<String> {
+        None
+    }
+    /// What a command asks its node to do, if it reads badly as typed: `add s6 as a voter`.
+    fn task(&self, _: &World<Cluster>, _command: &Message) -> Option<Sentence> {
         None
     }
     /// Whether a command only reads or watches. The user can enter it without suspending a script.

@@ -259,11 +259,21 @@ fn detects_a_card_in_the_way() {
 
 #[test]
 fn leader_that_no_client_reaches_says_so() {
-    let mut sim = crate::harness::Sim::open(&synod_catalog::playground::start("raft").unwrap());
+    let mut sim = Sim::open(&playground::start("raft").unwrap());
     sim.run_for(400_000);
     assert_eq!(sim.0.faults().request_at(0).unwrap().obstacle, None);
     sim.intervene("partition s1 s5");
     let verbs = sim.0.faults().request_at(0).unwrap();
     assert_eq!(verbs.obstacle.as_deref(), Some("No client reaches s1."));
     assert_eq!(verbs.actions, []);
+}
+
+#[test]
+fn partition_is_told_without_the_spares() {
+    let mut sim = Sim::open(&playground::start("raft").unwrap());
+    sim.run_for(400_000);
+    sim.intervene("partition s1 s5 c1 | s2 s3 s4 c2");
+    assert_eq!(sim.grep_log("A partition separates s1, s5, c1 from s2, s3, s4, c2.").len(), 1);
+    sim.intervene("partition s1 s5 c1 | s2 s3 c2");
+    assert_eq!(sim.grep_log("separates (s1, s5, c1), (s2, s3, c2) and (s4).").len(), 1);
 }

@@ -75,8 +75,13 @@ pub enum StepInput {
     Synced(u64),
     /// A node detects that its connection to this peer is broken.
     Closed(ActorId),
-    /// A node receives a command, given as it is typed.
-    Command(String),
+    /// A node receives a command.
+    Command {
+        /// The command as it is typed.
+        command: String,
+        /// The same as a sentence, if the system has words for it.
+        sentence: Option<Sentence>,
+    },
     /// A fault is injected or healed.
     Fault {
         /// The command: `crash s1`.

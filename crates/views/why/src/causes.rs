@@ -144,7 +144,7 @@ impl<'a> History<'a> {
     /// The fault, command or loss of a step that was a cause.
     pub(super) fn cause(self, step: u64) -> Option<StepPart<'a>> {
         let record = self.get(step)?;
-        let is_input = is_fault(record) || matches!(record.input, StepInput::Command(_));
+        let is_input = is_fault(record) || matches!(record.input, StepInput::Command { .. });
         let is_loss = !is_input && !record.losses.is_empty();
         if is_loss {
             Some(StepPart { record, kind: PartKind::Loss(0) })
@@ -503,7 +503,7 @@ fn completes(previous: &StepRecord, record: &StepRecord) -> bool {
         StepInput::Timer { .. } => before.have == before.need,
         StepInput::Start
         | StepInput::Closed(_)
-        | StepInput::Command(_)
+        | StepInput::Command { .. }
         | StepInput::Fault { .. } => false,
     };
     is_vote && (has_ended || commits(record))

@@ -70,7 +70,7 @@ impl<'a> StepPart<'a> {
             return Some(input);
         }
         let loss = (!record.losses.is_empty()).then_some(Self { record, kind: PartKind::Loss(0) });
-        let command = matches!(record.input, StepInput::Command(_)).then_some(input);
+        let command = matches!(record.input, StepInput::Command { .. }).then_some(input);
         Self::main_note(record).or(command).or(loss)
     }
 
@@ -208,10 +208,12 @@ impl<'a> StepPart<'a> {
                 };
                 Reason::plain(record, text)
             }
-            (PartKind::Input, StepInput::Fault { sentence, .. }) => {
-                Reason::plain(record, sentence.clone())
-            }
-            (PartKind::Input, StepInput::Command(command)) => {
+            (
+                PartKind::Input,
+                StepInput::Fault { sentence, .. }
+                | StepInput::Command { sentence: Some(sentence), .. },
+            ) => Reason::plain(record, sentence.clone()),
+            (PartKind::Input, StepInput::Command { command, .. }) => {
                 let node = NodeId(record.node.expect("a command has a node"));
                 Reason::plain(record, sentence!(lanes, "{} is asked to run “{command}”.", node))
             }

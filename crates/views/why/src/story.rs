@@ -286,7 +286,7 @@ impl Story<'_> {
         let Some(campaign) = campaign.filter(|it| it.step < *steps.start() && !is_fault(it)) else {
             return Vec::new();
         };
-        let is_command = |record: &&StepRecord| matches!(record.input, StepInput::Command(_));
+        let is_command = |record: &&StepRecord| matches!(record.input, StepInput::Command { .. });
         let command = history.chain(campaign, HOPS_MAX).into_iter().find(is_command);
         let Some(command) = command.filter(|_| *period.topic() == Topic::Leader) else {
             return Vec::new();

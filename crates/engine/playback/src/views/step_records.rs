@@ -217,7 +217,11 @@ impl Recorder {
             Choice::Start(_) => (StepInput::Start, None),
             Choice::Deliver(id) => arrival(id),
             Choice::DetectDisconnect(_, peer) => (StepInput::Closed(peer.0), None),
-            Choice::Command(..) => (StepInput::Command(command_text(world.config(), choice)), None),
+            Choice::Command(node, message) => {
+                let command = command_text(world.config(), choice);
+                let sentence = Sentences::of(world).task(*node, message);
+                (StepInput::Command { command, sentence }, None)
+            }
             Choice::Expire(node, timer) => {
                 let (name, is_timeout) = (timer.name(), timer.shows_countdown());
                 (StepInput::Timer { name, is_timeout }, self.pending(*node).timers.remove(name))

@@ -6,7 +6,9 @@ use sim::{
     Bridge, Choice, Fault, FaultTarget, FlapPeriod, PacketId, Phrase, Reference, SelectiveLoss,
     Sentence, World, sentence,
 };
-use system_api::{Cluster, Node, command_text};
+use system_api::{Cluster, Message, Node, command_text};
+
+use crate::story::faults::spares;
 
 /// Describes what is done to the nodes of a world.
 #[derive(Clone, Copy)]
@@ -39,9 +41,16 @@ impl<'a> Sentences<'a> {
                 {
                     return sentence!(world, "{} {effect}.", node);
                 }
-                self.request(*node, &self.command_words(*node, choice))
+                self.task(*node, command)
+                    .unwrap_or_else(|| self.request(*node, &self.command_words(*node, choice)))
             }
         }
+    }
+
+    /// A command in the system's own words, if it has any.
+    pub(crate) fn task(self, node: NodeId, command: &Message) -> Option<Sentence> {
+        let task = self.world.config().system.spec().command_line?.task(self.world, command)?;
+        Some(sentence!(self.world, "{} is asked to {}.", node, task))
     }
 
     /// A command in the words of its button and its field, or else as the user has typed it.
@@ -315,21 +324,24 @@ impl<'a> Sentences<'a> {
 
     /// The sides of a partition: `s1, s2 from the rest`.
     pub(crate) fn partition_text(self, groups: &[NodeSet]) -> Sentence {
-        let named: u64 = groups.iter().map(|group| group.count()).sum();
-        let has_rest = named < self.world.node_count() as u64;
-        match (groups.len(), has_rest) {
-            (..=1, true) => sentence!(self.world, "{} from the rest", self.groups_text(groups, "")),
-            (..=2, false) => self.groups_text(groups, " from "),
-            (_, true) => {
-                // They may be spare servers, which a playground does not show.
-                sentence!(self.world, "({}) and any other nodes", self.groups_text(groups, "), ("))
-            }
-            (count, false) => {
-                let (most, last) = groups.split_at(count - 1);
-                let (most, last) = (self.groups_text(most, "), ("), self.groups_text(last, ""));
-                sentence!(self.world, "({}) and ({})", most, last)
-            }
+        let named = groups.iter().fold(NodeSet::default(), |all, group| all.union(*group));
+        let all: NodeSet = self.world.hosts().map(|(node, _)| node).collect();
+        let rest = all.without(named);
+        if groups.len() <= 1 && !rest.is_empty() {
+            return sentence!(self.world, "{} from the rest", self.groups_text(groups, ""));
         }
+        // Spare servers are no side worth telling, and a playground does not show them.
+        let rest = rest.without(spares(self.world));
+        let mut sides = groups.to_vec();
+        if !rest.is_empty() {
+            sides.push(rest);
+        }
+        if sides.len() <= 2 {
+            return self.groups_text(&sides, " from ");
+        }
+        let (most, last) = sides.split_at(sides.len() - 1);
+        let (most, last) = (self.groups_text(most, "), ("), self.groups_text(last, ""));
+        sentence!(self.world, "({}) and ({})", most, last)
     }
 
     fn groups_text(self, groups: &[NodeSet], between: &str) -> Sentence {

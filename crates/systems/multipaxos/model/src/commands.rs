@@ -3,7 +3,7 @@
 use kv_store::{ClientCommand, Operation};
 use multipaxos::{Command, Node, Role};
 use protocol::{NodeId, NodeSet};
-use sim::{Choice, Step, World};
+use sim::{Choice, Sentence, Step, World, sentence};
 use system_api::{Button, Cluster, CommandLine, Config};
 use verify::ActionError;
 
@@ -54,6 +54,15 @@ impl CommandLine for MultiPaxos {
 
     fn changes_members(&self, command: &system_api::Message) -> bool {
         matches!(command.get(), Command::Members(_))
+    }
+
+    fn task(&self, world: &World<Cluster>, command: &system_api::Message) -> Option<Sentence> {
+        let Command::Members(members) = command.get() else { return None };
+        Some(sentence!(
+            world,
+            "change the members to {}",
+            world.config().roster.list(members.iter())
+        ))
     }
 
     fn is_read(&self, command: &system_api::Message) -> bool {

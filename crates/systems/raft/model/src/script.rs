@@ -5,7 +5,7 @@ use std::rc::Rc;
 use kv_server::{ClientCommand, NodeCommand, Operation, Output};
 use protocol::NodeId;
 use raft_view::{Admin, server_named};
-use sim::World;
+use sim::{Sentence, World};
 use system_api::{Button, Cluster, CommandLine, Config, Message, Predicate, outputs};
 use verify::ActionError;
 
@@ -78,6 +78,10 @@ impl CommandLine for RaftKv {
         matches!(command.get(), NodeCommand::Change(_) | NodeCommand::ForceNewCluster)
     }
 
+    fn task(&self, world: &World<Cluster>, command: &Message) -> Option<Sentence> {
+        Some(admin(command)?.task(world))
+    }
+
     fn is_read(&self, command: &Message) -> bool {
         matches!(command.get(), NodeCommand::Client(it) if it.operation.is_read_only())
     }
@@ -91,13 +95,19 @@ impl CommandLine for RaftKv {
     }
 
     fn script_command(&self, config: &Config, node: NodeId, command: &Message) -> String {
-        match *command.get() {
-            NodeCommand::Client(_) => {
-                format!("{} {}", config.roster.name(node), self.print(config, command))
-            }
-            NodeCommand::Change(change) => Admin::Change(change).to_command(config, node),
-            NodeCommand::Transfer(to) => Admin::Transfer(to).to_command(config, node),
-            NodeCommand::ForceNewCluster => Admin::ForceNewCluster.to_command(config, node),
+        match admin(command) {
+            Some(admin) => admin.to_command(config, node),
+            None => format!("{} {}", config.roster.name(node), self.print(config, command)),
         }
+    }
+}
+
+/// The same command as an operator's, unless it is a client's.
+fn admin(command: &Message) -> Option<Admin> {
+    match *command.get() {
+        NodeCommand::Client(_) => None,
+        NodeCommand::Change(change) => Some(Admin::Change(change)),
+        NodeCommand::Transfer(to) => Some(Admin::Transfer(to)),
+        NodeCommand::ForceNewCluster => Some(Admin::ForceNewCluster),
     }
 }

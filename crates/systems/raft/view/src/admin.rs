@@ -4,7 +4,7 @@
 
 use protocol::{NodeId, NodeSet};
 use raft::{Change, ChangeError};
-use sim::World;
+use sim::{Sentence, World, sentence};
 use system_api::{Cluster, Config};
 use verify::{ActionError, Awaited};
 
@@ -33,6 +33,33 @@ impl Admin {
         let tokens: Vec<&str> = text.split_whitespace().collect();
         matches!(tokens[..], ["member" | "transfer" | "force-new-cluster", ..])
             .then(|| parse::<T>(world, &tokens))
+    }
+
+    /// What its server is asked to do: `add s6 as a voter`.
+    pub fn task(self, world: &World<Cluster>) -> Sentence {
+        let list = |nodes: NodeSet| world.config().roster.list(nodes.iter());
+        match self {
+            Self::Change(Change::Add(node)) => sentence!(world, "add {} as a voter", node),
+            Self::Change(Change::AddLearner(node)) => sentence!(world, "add {} as a learner", node),
+            Self::Change(Change::Promote(node)) => sentence!(world, "make {} a voter", node),
+            Self::Change(Change::Remove(node)) => {
+                sentence!(world, "remove {} from the cluster", node)
+            }
+            Self::Change(Change::Replace { voters, learners }) if learners.is_empty() => {
+                sentence!(world, "change the voters to {}", list(voters))
+            }
+            Self::Change(Change::Replace { voters, learners }) => {
+                let (voters, learners) = (list(voters), list(learners));
+                sentence!(
+                    world,
+                    "change the voters to {}, and the learners to {}",
+                    voters,
+                    learners
+                )
+            }
+            Self::Transfer(to) => sentence!(world, "hand its leadership to {}", to),
+            Self::ForceNewCluster => "form a new cluster on its own".into(),
+        }
     }
 
     /// Formats this command for a server; the inverse of [`Self::parse`].

@@ -3,11 +3,13 @@
 use std::collections::BTreeSet;
 
 use protocol::NodeId;
-use system_api::{Button, CommandLine, Config};
+use sim::{Sentence, World};
+use system_api::{Button, Cluster, CommandLine, Config};
 use verify::ActionError;
 use zookeeper::command::{self, ParseError};
 use zookeeper::{ClientCommand, LockKind, RecipeSpec, WalkAction};
 
+use crate::format;
 use crate::system::{ZooKeeper, core_config};
 
 const BUTTONS: &[Button] = &[
@@ -104,6 +106,14 @@ impl CommandLine for ZooKeeper {
             | ClientCommand::Walk { .. } => return None,
         };
         Some(effect.to_owned())
+    }
+
+    fn task(&self, _: &World<Cluster>, command: &system_api::Message) -> Option<Sentence> {
+        let ClientCommand::Request { op, .. } = command.get::<ClientCommand>().unqueued() else {
+            return None;
+        };
+        let told = format::request(op);
+        (told != command::show_op(op)).then(|| format!("send “{told}”").into())
     }
 
     fn is_read(&self, command: &system_api::Message) -> bool {

@@ -12,10 +12,23 @@ pub(crate) fn hex(zxid: Zxid) -> Datum {
     zxid.to_string().into()
 }
 
+/// A zxid as the picture shows it: `1:1`.
+pub(crate) fn short(zxid: Zxid) -> Datum {
+    crate::node_view::short_zxid(zxid).into()
+}
+
+/// Writes a zxid: [`hex`] for programs, or [`short`] for sentences.
+pub(crate) type ShowZxid = fn(Zxid) -> Datum;
+
 /// A vote, with the field names of the paper.
 pub(crate) fn vote(vote: Vote) -> Data {
+    vote_with(vote, hex)
+}
+
+/// The same with another form of its zxid.
+pub(crate) fn vote_with(vote: Vote, show: ShowZxid) -> Data {
     let Vote { epoch, zxid, leader } = vote;
-    data! { epoch: epoch.0, zxid: hex(zxid), leader: leader }
+    data! { epoch: epoch.0, zxid: show(zxid), leader: leader }
 }
 
 /// A session id, as ZooKeeper writes it.

@@ -1,14 +1,44 @@
 //! Formats results, transactions and watch events as short texts.
 
 use protocol::NodeId;
+use sim::{Reference, Sentence};
+use zab::Zxid;
 use zookeeper::{
     Change, Code, EventKind, Op, Outcome, Path, Response, SessionId, Stat, TxnBody, Watch,
     WatchEvent, command,
 };
 
+use crate::node_view::short_zxid;
 use crate::observed_state::{ConsoleLine, ObservedState};
 
-/// A summary of an operation's result.
+/// The word for `ls` in what is drawn and told. In the page's font, `ls` reads as “Is”.
+pub(crate) const LIST: &str = "list";
+
+/// A request as it is told: a command, with the names that the tree shows.
+pub(crate) fn request(op: &Op) -> String {
+    if let Op::Multi(ops) = op {
+        return format!("multi {}", ops.iter().map(request).collect::<Vec<_>>().join("; "));
+    }
+    let mut text = command::show_op(op);
+    if matches!(op, Op::Children { .. }) {
+        text = text.replacen("ls", LIST, 1);
+    }
+    match op.path() {
+        Some(path) => text.replacen(path.as_str(), &short_path(path), 1),
+        None => text,
+    }
+}
+
+/// The same as [`outcome`], with the names that the tree shows.
+pub(crate) fn short_outcome(result: &Outcome) -> String {
+    match result {
+        Ok(Response::Created { path, .. }) => format!("created {}", short_path(path)),
+        Ok(Response::Children { names, .. }) if !names.is_empty() => short_names(result),
+        _ => outcome(result),
+    }
+}
+
+/// A summary of an operation's result. Its names are whole, so that they can be typed.
 pub(crate) fn outcome(outcome: &Outcome) -> String {
     match outcome {
         Err(code) => code.name().to_owned(),
@@ -35,27 +65,29 @@ pub(crate) fn outcome(outcome: &Outcome) -> String {
 }
 
 /// What a client has achieved, as the rest of a sentence: `has written /x = 7`.
-pub(crate) fn reply(request: &Op, result: &Outcome) -> String {
-    match (request, result) {
-        (_, Ok(Response::Created { path, .. })) => format!("has created {path}"),
+pub(crate) fn reply(op: &Op, result: &Outcome) -> String {
+    match (op, result) {
+        (_, Ok(Response::Created { path, .. })) => format!("has created {}", short_path(path)),
         (Op::Set { path, data, .. }, Ok(_)) => {
             format!("has written {path} = {data}, as {}", outcome(result))
         }
-        (Op::Delete { path, .. }, Ok(_)) => format!("has deleted {path}"),
+        (Op::Delete { path, .. }, Ok(_)) => format!("has deleted {}", short_path(path)),
         (Op::Get { path, watch }, Ok(_)) if *watch == Watch::No => {
-            format!("reads {path}: {}", outcome(result))
+            format!("reads {}: {}", short_path(path), outcome(result))
         }
-        (Op::Get { path, .. }, Ok(_)) => format!("reads and watches {path}: {}", outcome(result)),
+        (Op::Get { path, .. }, Ok(_)) => {
+            format!("reads and watches {}: {}", short_path(path), outcome(result))
+        }
         (Op::Set { path, .. }, Err(Code::NoNode)) => {
             format!("cannot write {path}, because it does not exist (NoNode)")
         }
         (Op::Get { path, .. }, Err(Code::NoNode)) => {
-            format!("cannot read or watch {path}, because it does not exist (NoNode)")
+            format!("cannot read or watch {}, because it does not exist (NoNode)", short_path(path))
         }
         (Op::Create { path, .. }, Err(Code::NodeExists)) => {
             format!("cannot create {path}, because it exists (NodeExists)")
         }
-        _ => format!("gets the reply to “{}”: {}", command::show_op(request), outcome(result)),
+        _ => format!("gets the reply to “{}”: {}", request(op), short_outcome(result)),
     }
 }
 
@@ -105,14 +137,14 @@ pub(crate) fn last_reply(observed: &ObservedState, client: NodeId) -> Option<Str
     let (op, result) = observed.console(client).filter_map(completed).last()?;
     Some(match result {
         Ok(Response::Created { path, .. }) => format!("created {}", short_name(path.name())),
-        result => format!("{}: {}", command::show_op(op), outcome(result)),
+        result => format!("{}: {}", request(op), short_outcome(result)),
     })
 }
 
 fn change(change: &Change) -> String {
     match change {
-        Change::Create { path, .. } => format!("create {path}"),
-        Change::Delete { path } => format!("delete {path}"),
+        Change::Create { path, .. } => format!("create {}", short_path(path)),
+        Change::Delete { path } => format!("delete {}", short_path(path)),
         Change::Set { path, version, .. } => format!("set {path}, version {version}"),
         Change::Check => "check".to_owned(),
     }
@@ -160,6 +192,16 @@ pub(crate) fn event(event: &WatchEvent) -> String {
     }
 }
 
+/// A [`short_path`] that refers to its znode.
+pub(crate) fn key(path: &Path) -> Sentence {
+    Sentence::from(short_path(path)).referring_to(Reference::key(path))
+}
+
+/// The log entry with this zxid, by its name in the picture.
+pub(crate) fn entry(zxid: Zxid) -> Reference {
+    Reference::entry(short_zxid(zxid))
+}
+
 /// A path that ends in a [`short_name`].
 pub(crate) fn short_path(path: &Path) -> String {
     let (parent, name) = path.as_str().rsplit_once('/').expect("a path starts with a slash");
@@ -184,7 +226,18 @@ const SEQUENCE_DIGITS: usize = 10;
 
 #[cfg(test)]
 mod tests {
-    use super::short_name;
+    use zookeeper::{Op, Path, Watch};
+
+    use super::{request, short_name};
+
+    #[test]
+    fn request_is_told_with_the_names_of_the_tree() {
+        let path = Path::new;
+        let list = Op::Children { path: path("/tools"), watch: Watch::Yes };
+        assert_eq!(request(&list), "list -w /tools");
+        let delete = Op::Delete { path: path("/election/c2.0.1.1-n-0000000001"), version: None };
+        assert_eq!(request(&delete), "delete /election/n-1");
+    }
 
     #[test]
     fn short_name_drops_guid_and_zeros() {

@@ -6,7 +6,7 @@ use scene::{PacketKind, Tone};
 use system_api::{Data, Datum, Fields, data};
 use view_model::{MessageView, Tag};
 use zab::{Connection, FromLeader, FromLearner, ServerState};
-use zookeeper::{Message, Op, PeerPacket, RequestKind, ToClient, ToServer, Transaction, command};
+use zookeeper::{Message, Op, PeerPacket, RequestKind, ToClient, ToServer, Transaction};
 
 use crate::data::{entry, event, hex, op, outcome, session, vote};
 use crate::node_view::{epoch_tone, short_zxid, vote_tone};
@@ -103,7 +103,7 @@ fn peer_view(packet: &PeerPacket) -> MessageView {
                 RequestKind::CreateSession { timeout_ms } => {
                     format!("createSession, timeout {timeout_ms} ms")
                 }
-                RequestKind::Write(op) => command::show_op(op),
+                RequestKind::Write(op) => format::request(op),
             };
             ('R', Request, format!("REQUEST: {summary}"))
         }
@@ -136,7 +136,7 @@ fn request_view(packet: &ToServer) -> MessageView {
         ToServer::Request { op, .. } => {
             let letter =
                 if matches!(**op, Op::SetWatches(_)) || sets_watch(op) { 'W' } else { 'R' };
-            (letter, command::show_op(op))
+            (letter, format::request(op))
         }
         ToServer::Ping => ('H', "Ping".to_owned()),
         ToServer::Close => return closed_view(),
@@ -165,7 +165,7 @@ fn reply_view(packet: &ToClient) -> MessageView {
         }
         ToClient::Reply { outcome, zxid, .. } => {
             let label =
-                format!("Reply at zxid {}: {}", short_zxid(*zxid), format::outcome(outcome));
+                format!("Reply at zxid {}: {}", short_zxid(*zxid), format::short_outcome(outcome));
             let kind = if tags::is_failure(outcome) { Refused } else { Granted };
             ('R', kind, Tone::Plain, label)
         }

@@ -13,7 +13,7 @@ use zookeeper::{
     Change, ClientNote, DisconnectReason, LockKind, Note, Sequential, ServerNote, TxnBody,
 };
 
-use crate::data::{event, hex, op, outcome, session, txn, vote};
+use crate::data::{ShowZxid, event, op, outcome, session, txn, vote_with};
 use crate::format;
 use crate::system::server;
 
@@ -41,14 +41,19 @@ pub(crate) const fn mark(note: &Note) -> Option<MarkKind> {
 }
 
 /// The code, the fields and the milestone of a note.
-pub(crate) fn note_data(world: &World<Cluster>, node: NodeId, note: &Note) -> NoteData {
+pub(crate) fn note_data(
+    world: &World<Cluster>,
+    node: NodeId,
+    note: &Note,
+    show: ShowZxid,
+) -> NoteData {
     let (code, fields, mut context) = match note {
         Note::Zab(note) => {
-            let (code, fields) = zab_data(note);
+            let (code, fields) = zab_data(note, show);
             (code, fields, Data::new())
         }
-        Note::Server(note) => server_data(note),
-        Note::Client(note) => client_data(note),
+        Note::Server(note) => server_data(note, show),
+        Note::Client(note) => client_data(note, show),
     };
     add_context(world, node, note, &mut context);
     NoteData { code, fields, context, milestone: crate::milestones::of(note), deceived: None }
@@ -97,11 +102,12 @@ fn distant_server_ahead(world: &World<Cluster>, node: NodeId) -> Option<NodeId> 
 }
 
 #[expect(clippy::too_many_lines, reason = "a row for each note")]
-fn zab_data(note: &ZabNote) -> (&'static str, Data) {
+fn zab_data(note: &ZabNote, show: ShowZxid) -> (&'static str, Data) {
+    let vote = |vote| vote_with(vote, show);
     match *note {
         ZabNote::Started { accepted, current, last } => {
             let fields = data! {
-                acceptedEpoch: accepted.0, currentEpoch: current.0, lastZxid: hex(last),
+                acceptedEpoch: accepted.0, currentEpoch: current.0, lastZxid: show(last),
             };
             ("started", fields)
         }
@@ -150,47 +156,48 @@ fn zab_data(note: &ZabNote) -> (&'static str, Data) {
             ("accepted_before", data! { epoch: epoch.0, leader: leader })
         }
         ZabNote::RefusedFollower { follower, current, last } => {
-            let fields = data! { follower: follower, currentEpoch: current.0, lastZxid: hex(last) };
+            let fields =
+                data! { follower: follower, currentEpoch: current.0, lastZxid: show(last) };
             ("refused_follower", fields)
         }
         ZabNote::BeganSynchronisation { epoch, last, quorum } => {
-            let fields = data! { epoch: epoch.0, lastZxid: hex(last), quorum: quorum };
+            let fields = data! { epoch: epoch.0, lastZxid: show(last), quorum: quorum };
             ("began_synchronisation", fields)
         }
         ZabNote::Synchronised { learner, peer_last, plan } => {
             let plan: Datum = match plan {
                 SyncPlan::Diff { committed, after } => {
-                    data! { diff: data! { zxid: hex(committed), after: after } }.into()
+                    data! { diff: data! { zxid: show(committed), after: after } }.into()
                 }
                 SyncPlan::Trunc { to, after } => {
-                    data! { trunc: data! { zxid: hex(to), after: after } }.into()
+                    data! { trunc: data! { zxid: show(to), after: after } }.into()
                 }
                 SyncPlan::Snap => "snap".into(),
             };
-            let fields = data! { learner: learner, peerLastZxid: hex(peer_last), plan: plan };
+            let fields = data! { learner: learner, peerLastZxid: show(peer_last), plan: plan };
             ("synchronised", fields)
         }
         ZabNote::SkippedTrunc { learner, peer_last } => {
-            ("left_ahead", data! { learner: learner, peerLastZxid: hex(peer_last) })
+            ("left_ahead", data! { learner: learner, peerLastZxid: show(peer_last) })
         }
         ZabNote::Truncated { to, dropped } => {
-            ("truncated", data! { zxid: hex(to), dropped: dropped })
+            ("truncated", data! { zxid: show(to), dropped: dropped })
         }
-        ZabNote::InstalledSnapshot { zxid } => ("installed", data! { zxid: hex(zxid) }),
+        ZabNote::InstalledSnapshot { zxid } => ("installed", data! { zxid: show(zxid) }),
         ZabNote::AcknowledgedLeader { leader, epoch, last } => {
-            let fields = data! { leader: leader, epoch: epoch.0, lastZxid: hex(last) };
+            let fields = data! { leader: leader, epoch: epoch.0, lastZxid: show(last) };
             ("acknowledged_leader", fields)
         }
         ZabNote::Established { epoch, quorum, committed } => {
-            ("established", data! { epoch: epoch.0, quorum: quorum, committed: hex(committed) })
+            ("established", data! { epoch: epoch.0, quorum: quorum, committed: show(committed) })
         }
         ZabNote::StartedServing { leader, epoch, committed } => {
-            ("serves", data! { leader: leader, epoch: epoch.0, committed: hex(committed) })
+            ("serves", data! { leader: leader, epoch: epoch.0, committed: show(committed) })
         }
-        ZabNote::Proposed { zxid } => ("proposed", data! { zxid: hex(zxid) }),
-        ZabNote::Acknowledged { zxid } => ("acknowledged", data! { zxid: hex(zxid) }),
+        ZabNote::Proposed { zxid } => ("proposed", data! { zxid: show(zxid) }),
+        ZabNote::Acknowledged { zxid } => ("acknowledged", data! { zxid: show(zxid) }),
         ZabNote::Committed { zxid, have, need } => {
-            ("committed", data! { zxid: hex(zxid), have: have, need: need })
+            ("committed", data! { zxid: show(zxid), have: have, need: need })
         }
         ZabNote::NotLeading => ("not_leading", Data::new()),
         ZabNote::ReturnedToElection { reason } => {
@@ -212,12 +219,13 @@ fn zab_data(note: &ZabNote) -> (&'static str, Data) {
 /// A note's code, its trace fields, and the values that only its sentence needs.
 type NoteParts = (&'static str, Data, Data);
 
-fn server_data(note: &ServerNote) -> NoteParts {
+fn server_data(note: &ServerNote, show: ShowZxid) -> NoteParts {
     let (code, fields) = match note {
         ServerNote::NotServing { client } => ("not_serving", data! { client: *client }),
-        ServerNote::BehindClient { client, last_zxid, applied } => {
-            ("behind", data! { client: *client, lastZxidSeen: hex(*last_zxid), own: hex(*applied) })
-        }
+        ServerNote::BehindClient { client, last_zxid, applied } => (
+            "behind",
+            data! { client: *client, lastZxidSeen: show(*last_zxid), own: show(*applied) },
+        ),
         ServerNote::Opening { client, session: id, requested_ms, timeout_ms } => {
             let fields = data! {
                 client: *client, session: session(*id), asked_ms: *requested_ms,
@@ -243,7 +251,7 @@ fn server_data(note: &ServerNote) -> NoteParts {
                 TxnBody::Single(Change::Create { sequential: Sequential::Yes, .. })
             );
             let context = data! { operation: format::body(&transaction.body), numbered: numbered };
-            return ("prepared", data! { zxid: hex(*zxid), txn: txn(transaction) }, context);
+            return ("prepared", data! { zxid: show(*zxid), txn: txn(transaction) }, context);
         }
         ServerNote::Expired { session: id } => ("expired", data! { session: session(*id) }),
         ServerNote::ExpiredLocally { session: id } => {
@@ -251,7 +259,7 @@ fn server_data(note: &ServerNote) -> NoteParts {
         }
         ServerNote::Applied { zxid, txn: transaction, outcome: result } => {
             let fields =
-                data! { zxid: hex(*zxid), txn: txn(transaction), outcome: outcome(result) };
+                data! { zxid: show(*zxid), txn: txn(transaction), outcome: outcome(result) };
             return ("applied", fields, data! { operation: format::body(&transaction.body) });
         }
         ServerNote::Notified { client, event: notification } => {
@@ -259,7 +267,7 @@ fn server_data(note: &ServerNote) -> NoteParts {
             return ("notified", fields, data! { news: format::event(notification) });
         }
         ServerNote::Read { client, cxid, zxid } => {
-            ("read", data! { client: *client, cxid: cxid.0, zxid: hex(*zxid) })
+            ("read", data! { client: *client, cxid: cxid.0, zxid: show(*zxid) })
         }
         ServerNote::Replied { client, cxid } => {
             ("answered", data! { client: *client, cxid: cxid.0 })
@@ -273,7 +281,7 @@ fn server_data(note: &ServerNote) -> NoteParts {
     (code, fields, Data::new())
 }
 
-fn client_data(note: &ClientNote) -> NoteParts {
+fn client_data(note: &ClientNote, show: ShowZxid) -> NoteParts {
     let (code, fields) = match note {
         ClientNote::Connecting { server, session: id } => {
             ("connecting", data! { server: *server, session: id.map(session) })
@@ -297,12 +305,13 @@ fn client_data(note: &ClientNote) -> NoteParts {
         }
         ClientNote::Closed { session: id } => ("closed", data! { session: session(*id) }),
         ClientNote::Sent { cxid, op: operation } => {
-            ("asked", data! { cxid: cxid.0, op: op(operation) })
+            let fields = data! { cxid: cxid.0, op: op(operation) };
+            return ("asked", fields, data! { request: format::request(operation) });
         }
         ClientNote::Completed { cxid, op: operation, outcome: result, .. } => {
             let fields = data! { cxid: cxid.0, outcome: outcome(result) };
             let reply = format::reply(operation, result);
-            let words = data! { reply: reply, result: format::outcome(result), names: format::short_names(result) };
+            let words = data! { reply: reply, result: format::short_outcome(result), names: format::short_names(result) };
             return ("heard", fields, words);
         }
         ClientNote::WatchFired { watcher, event: notification } => {
@@ -310,10 +319,12 @@ fn client_data(note: &ClientNote) -> NoteParts {
             return ("watched", fields, data! { news: format::event(notification) });
         }
         ClientNote::RestoredWatches { last_zxid } => {
-            ("watched_again", data! { zxid: hex(*last_zxid) })
+            ("watched_again", data! { zxid: show(*last_zxid) })
         }
         ClientNote::SearchedByGuid { guid } => ("looked_for_own", data! { guid: &**guid }),
-        ClientNote::FoundByGuid { path } => ("found_own", data! { path: path.as_str() }),
+        ClientNote::FoundByGuid { path } => {
+            return ("found_own", data! { path: path.as_str() }, data! { name: znode(path) });
+        }
         ClientNote::WatchesPredecessor { own_path, predecessor, .. } => {
             let context = data! { has: znode(own_path), on: znode(predecessor) };
             let fields = data! { own: own_path.as_str(), before: predecessor.as_str() };

@@ -6,7 +6,8 @@ use system_api::{Cluster, Data, data};
 use zab::Vote;
 use zookeeper::Note;
 
-use crate::data::vote;
+use crate::data::{short, vote_with};
+use crate::node_view::short_zxid;
 use crate::system::server;
 
 /// For an election, the winner's own vote, the best other one in its quorum, and the first part in
@@ -32,12 +33,12 @@ pub(crate) fn values(before: &World<Cluster>, node: NodeId, note: &Note) -> Data
             let lack = if epoch < own.epoch {
                 format!("a lower epoch, {}", epoch.0)
             } else {
-                format!("a lower zxid, {zxid}")
+                format!("a lower zxid, {}", short_zxid(zxid))
             };
             format!(" {} has a higher id, but {lack}.", before.display_name(leader))
         }
         None => String::new(),
     };
     let decided_by = (rival < own).then_some(part);
-    data! { own: vote(own), rival: vote(rival), decided_by: decided_by, also: also }
+    data! { own: vote_with(own, short), rival: vote_with(rival, short), decided_by: decided_by, also: also }
 }

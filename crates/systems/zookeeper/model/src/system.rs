@@ -317,7 +317,7 @@ impl Presentation for ZooKeeper {
     }
 
     fn note(&self, world: &World<Cluster>, node: NodeId, note: &system_api::Note) -> NoteData {
-        notes::note_data(world, node, note.get())
+        notes::note_data(world, node, note.get(), crate::data::short)
     }
 
     fn key_note_values(

@@ -103,7 +103,7 @@ pub(crate) fn request(op: &Op) -> Tag {
         Op::Check { path, .. } => ("check", watch, path),
         Op::Get { path, .. } => ("get", watch, path),
         Op::Exists { path, .. } => ("stat", watch, path),
-        Op::Children { path, .. } => ("ls", watch, path),
+        Op::Children { path, .. } => (format::LIST, watch, path),
         Op::Sync { path } => ("sync", watch, path),
         Op::AddWatch { path, .. } => return Tag::spaced("addWatch", znode(path)),
         Op::Ephemerals { path } => ("getEphemerals", watch, path),

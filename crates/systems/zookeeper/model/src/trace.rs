@@ -35,7 +35,7 @@ impl Tracer for StateTracer {
     }
 
     fn note(&self, world: &World<Cluster>, node: NodeId, note: &Note) -> (&'static str, Json) {
-        let note = notes::note_data(world, node, note.get());
+        let note = notes::note_data(world, node, note.get(), crate::data::hex);
         (note.code, to_json(world, &note.fields))
     }
 

@@ -6,7 +6,9 @@ use system_api::{Cluster, Exchange, Requirement, Wait};
 use zab::{LeaderPhase, LearnerPhase, Role};
 use zookeeper::{Client, ContenderState, Link, RecipeState, Server};
 
+use crate::format::short_path;
 use crate::node_view::server::agreeing_voters;
+use crate::node_view::short_zxid;
 use crate::system::{client, config, server};
 
 const REQUEST: Exchange =
@@ -66,7 +68,7 @@ fn lock_wait(
         hint: Some(
             "A contender's znode lasts until it is released or its session ends.".to_owned(),
         ),
-        ..Requirement::any(&format!("The deletion of {path}"), [server], DELETION)
+        ..Requirement::any(&format!("The deletion of {}", short_path(path)), [server], DELETION)
     };
     let question = format!("Why is it not the turn of {}?", world.display_name(node));
     Some(Wait::new(question, requirement).with_missing_quorum(world, node))
@@ -128,7 +130,7 @@ fn server_wait(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<
             LeaderPhase::Broadcast => {
                 let oldest = zab.log().with(zab.delivered() + 1, |entry| entry.zxid)?;
                 let acks = votes("ACKs of the proposal", zab.acknowledged_by(oldest), PROPOSAL);
-                Wait::new(format!("Why has {name} not committed {oldest}?"), acks)
+                Wait::new(format!("Why has {name} not committed {}?", short_zxid(oldest)), acks)
             }
         },
     })

@@ -96,7 +96,7 @@ fn event(diagram: &Diagram, record: &StepRecord) -> String {
         StepInput::Timer { name, .. } => format!("{name} timer expires"),
         StepInput::Synced(_) => "fsync completes".to_owned(),
         StepInput::Closed(peer) => format!("loses its connection to {}", diagram.name(*peer)),
-        StepInput::Command(command) | StepInput::Fault { command, .. } => command.clone(),
+        StepInput::Command { command, .. } | StepInput::Fault { command, .. } => command.clone(),
     };
     let notes = record.notes.iter().map(|(note, _)| note.text.trim_end_matches('.').to_owned());
     let sends = record.sends.iter().map(|it| format!("sends {}", it.id));

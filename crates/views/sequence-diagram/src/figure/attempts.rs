@@ -24,7 +24,7 @@ pub(super) fn repeated(story: &Diagram) -> BTreeSet<usize> {
     let mut repeated = BTreeSet::new();
     let mut shown: Vec<Attempt> = Vec::new();
     for record in &story.steps {
-        if matches!(record.input, StepInput::Fault { .. } | StepInput::Command(_)) {
+        if matches!(record.input, StepInput::Fault { .. } | StepInput::Command { .. }) {
             shown.clear();
         }
         let Some(attempt) = attempt(story, record, &produced) else { continue };

@@ -16,7 +16,9 @@ pub(super) fn routine(story: &Diagram) -> BTreeSet<usize> {
     let mut interventions = story
         .steps
         .iter()
-        .filter(|record| matches!(record.input, StepInput::Fault { .. } | StepInput::Command(_)))
+        .filter(|record| {
+            matches!(record.input, StepInput::Fault { .. } | StepInput::Command { .. })
+        })
         .peekable();
     for (index, arrow) in story.arrows.iter().enumerate() {
         let request = &*arrow.message;

@@ -101,17 +101,6 @@ impl Faults<'_> {
         groups.into_iter().flat_map(|group| group.actions).find(|action| action.verb == verb)
     }
 
-    /// The servers that are no members, and either are switched off or have never taken part.
-    pub(crate) fn spares(&self) -> NodeSet {
-        let system = self.world.config().system;
-        let is_idle = |node: &NodeId| {
-            self.world.process(*node).is_none()
-                || system.status(self.world, *node).epoch.is_none_or(|epoch| epoch.number == 0)
-        };
-        let servers: NodeSet = self.roster().servers().collect();
-        servers.without(members(self.world)).iter().filter(is_idle).collect()
-    }
-
     /// The servers that are no spares.
     pub fn active_servers(&self) -> Vec<ActorId> {
         let servers = match self.membership() {
@@ -139,4 +128,19 @@ impl Faults<'_> {
 
 pub(super) fn members(world: &World<Cluster>) -> NodeSet {
     world.config().system.quorums(world).first().map(|(voters, _)| *voters).unwrap_or_default()
+}
+
+/// The servers that are no members, and either are switched off or have never taken part. Only a
+/// system whose members can change has any.
+pub(crate) fn spares(world: &World<Cluster>) -> NodeSet {
+    let system = world.config().system;
+    if system.spec().playground.is_none_or(|playground| playground.membership.is_none()) {
+        return NodeSet::default();
+    }
+    let is_idle = |node: &NodeId| {
+        world.process(*node).is_none()
+            || system.status(world, *node).epoch.is_none_or(|epoch| epoch.number == 0)
+    };
+    let servers: NodeSet = world.config().roster.servers().collect();
+    servers.without(members(world)).iter().filter(is_idle).collect()
 }

@@ -7,11 +7,12 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::NodeId;
-use sim::{Reference, Sentence, World, sentence};
+use sim::{Sentence, World, sentence};
 use system_api::{Cluster, Events, outputs};
 use zab::Zxid;
 use zookeeper::{Cxid, Op, Outcome, Output, Response};
 
+use crate::format;
 use crate::system::client;
 
 /// A write takes effect after every write that was acknowledged before it was requested.
@@ -49,8 +50,8 @@ impl LinearizableWrites {
             world,
             "{}'s write got zxid {}, although {} was acknowledged before it was invoked",
             client,
-            Reference::entry(zxid),
-            Reference::entry(acked_before)
+            format::entry(zxid),
+            format::entry(acked_before)
         ))
     }
 

@@ -2,12 +2,13 @@
 //! destroyed disk counts with its last content, because its server was right to acknowledge it.
 
 use protocol::{NodeId, NodeSet};
-use sim::{Reference, Sentence, World, sentence};
+use sim::{Sentence, World, sentence};
 use system_api::{Cluster, Events};
 use zab::Zxid;
 
 use super::history::History;
 use super::stepped_server;
+use crate::format;
 use crate::system::{Disk, config};
 
 /// The servers with this transaction on disk.
@@ -43,7 +44,7 @@ pub(super) fn durable_on_quorum(
         world,
         "{} delivered {} with only {count} of the required copies on disk",
         node,
-        Reference::entry(last.zxid)
+        format::entry(last.zxid)
     ))
 }
 

@@ -10,6 +10,7 @@ use zookeeper::Transaction;
 
 use super::history::History;
 use super::{ServerLog, stepped_server};
+use crate::format;
 
 /// Integrity: every delivered transaction was proposed by the leader of its epoch.
 #[derive(Clone, Debug, Default, Hash)]
@@ -32,7 +33,7 @@ impl Integrity {
             let proposed = proposed.and_then(|log| log.get(index_of(log, entry.zxid)));
             proposed.as_ref() != Some(entry)
         });
-        let zxid = Reference::entry(unproposed?.1.zxid);
+        let zxid = format::entry(unproposed?.1.zxid);
         Some(sentence!(world, "{} delivered {}, which no leader proposed", node, zxid))
     }
 

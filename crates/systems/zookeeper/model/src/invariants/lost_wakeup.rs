@@ -4,10 +4,11 @@
 use std::rc::Rc;
 
 use protocol::{Micros, NodeId, SortedMap};
-use sim::{Reference, Sentence, World, sentence};
+use sim::{Sentence, World, sentence};
 use system_api::{Cluster, Events};
 use zookeeper::{ContenderState, Link, Message, Path, ToClient};
 
+use crate::format;
 use crate::system::{client, host, server};
 
 /// No client waits longer than its session timeout for the deletion of a znode that its server does
@@ -49,7 +50,7 @@ impl NoLostWakeup {
                 Some((path, timeout_ms)) => {
                     let since = self.since.get(node).copied().unwrap_or(now);
                     if now.0 - since.0 > timeout_ms * 1_000 {
-                        let path = Reference::key(path);
+                        let path = format::key(&path);
                         violation = Some(sentence!(
                             world,
                             "{} waits for the deletion of {}, which is already deleted",

@@ -4,13 +4,14 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use sim::{Reference, Sentence, World, sentence};
+use sim::{Sentence, World, sentence};
 use system_api::{Cluster, Events, Unhashed};
 use zab::{Entry, Zxid};
 use zookeeper::{Cxid, SessionId, TxnBody};
 
 use super::history::History;
 use super::{ServerLog, stepped_server};
+use crate::format;
 
 /// Total order and agreement: the delivered logs of all servers are prefixes of one history.
 pub(super) fn total_order(
@@ -21,7 +22,7 @@ pub(super) fn total_order(
     let (node, server) = stepped_server(world, events)?;
     let zab = server.zab();
     let divergence = history.extend(zab.log(), zab.delivered()).err()?;
-    let [actual, expected] = [divergence.actual, divergence.expected].map(Reference::entry);
+    let [actual, expected] = [divergence.actual, divergence.expected].map(format::entry);
     Some(sentence!(
         world,
         "{} delivered {} at a position where {} was already delivered",
@@ -39,8 +40,7 @@ impl PrimaryOrder {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
         let (node, server) = stepped_server(world, events)?;
         let zab = server.zab();
-        let [before, after] =
-            self.check_delivered(zab.log(), zab.delivered())?.map(Reference::entry);
+        let [before, after] = self.check_delivered(zab.log(), zab.delivered())?.map(format::entry);
         Some(sentence!(world, "{} delivered {} right after {}", node, after, before))
     }
 
@@ -76,7 +76,7 @@ impl ClientOrder {
     pub(super) fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
         let (node, server) = stepped_server(world, events)?;
         let zab = server.zab();
-        let late = Reference::entry(self.check_delivered(zab.log(), zab.delivered())?);
+        let late = format::entry(self.check_delivered(zab.log(), zab.delivered())?);
         Some(sentence!(
             world,
             "{} delivered {} after a later request of the same client",

@@ -15,6 +15,7 @@ use zookeeper::{
     Client, Contender, ContenderState, LockKind, Output, Path, Response, SessionState,
 };
 
+use crate::format;
 use crate::system::{client, servers};
 
 /// A client and its election or lock recipe, if it runs one.
@@ -33,7 +34,7 @@ pub(super) fn session_ownership(world: &World<Cluster>, events: &Events) -> Opti
     let newest = servers(world).max_by_key(|(_, server)| server.applied())?.1;
     let owner = newest.tree().get(znode)?.owner();
     let is_owner = owner == client.session().map(|session| session.id);
-    let znode = Reference::key(znode);
+    let znode = format::key(znode);
     (!is_owner)
         .then(|| sentence!(world, "{} relies on {}, which belongs to another session", node, znode))
 }
@@ -71,8 +72,7 @@ impl MutualExclusion {
                 // Readers share a lock.
                 Output::IsHolder(true) if is_first && contender.lock_kind != LockKind::ReadLock => {
                     if let Some((first, zxid)) = self.on_acquire(node, &contender.root) {
-                        let (root, zxid) =
-                            (Reference::key(&contender.root), Reference::entry(zxid));
+                        let (root, zxid) = (Reference::key(&contender.root), format::entry(zxid));
                         return Some(sentence!(
                             world,
                             "{} and {} both found themselves first under {} at {}",

@@ -7,12 +7,13 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::{Micros, NodeId, NodeSet, SortedMap};
-use sim::{Reference, Sentence, World, executing_node, sentence};
+use sim::{Sentence, World, executing_node, sentence};
 use system_api::{Cluster, Events, outputs};
 use zab::{FromLearner, Leading, LearnerState, Role};
 use zookeeper::{Cxid, Message, Output, PeerPacket, Server, SessionId, ToServer, TxnBody};
 
 use super::arrivals::Arrivals;
+use crate::format;
 use crate::system::{config, server};
 
 /// A leader that continues after counting its followers has a quorum of them.
@@ -195,7 +196,7 @@ impl NoEarlyExpiry {
                 | TxnBody::FailedMulti(_) => {}
             }
         }
-        let zxid = Reference::entry(early?);
+        let zxid = format::entry(early?);
         Some(sentence!(
             world,
             "{} expires a session in transaction {} before its timeout",

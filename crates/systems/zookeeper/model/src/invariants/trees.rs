@@ -12,6 +12,7 @@ use zookeeper::{Change, Lifetime, Path, SessionId, Tree, Txn, TxnBody};
 
 use super::history::History;
 use super::stepped_server;
+use crate::format;
 
 /// Servers that have applied the same transactions have the same tree.
 #[derive(Clone, Debug, Default, Hash)]
@@ -29,9 +30,8 @@ impl ReplicaConsistency {
             return None;
         }
         let differs = self.differs(zxid, server.tree());
-        differs.then(|| {
-            sentence!(world, "{} has a different tree at {}", node, Reference::entry(zxid))
-        })
+        differs
+            .then(|| sentence!(world, "{} has a different tree at {}", node, format::entry(zxid)))
     }
 
     /// Records the tree at this zxid. Returns true if another server had a different one.
