@@ -295,8 +295,8 @@ fn change_of_members_is_a_cause() {
         (3_000, "restart s2"),
     ];
     let answer = Answer::at(&saved("raft", "servers = 3", &script), 6_000);
-    assert_in_order(&answer.causes().join("\n"), &["s1 crashes", "member remove s2"]);
-    assert_in_order(&answer.steps().join("\n"), &["member remove s2", "s1 crashes"]);
+    assert_in_order(&answer.causes().join("\n"), &["s1 crashes", "remove s2 from the cluster"]);
+    assert_in_order(&answer.steps().join("\n"), &["remove s2 from the cluster", "s1 crashes"]);
 }
 
 #[test]
