@@ -335,9 +335,9 @@ impl Tone {
     pub const COLOURS: usize = 12;
 
     /// The colour of the client with this number, from 1. None is green or red, which say that a
-    /// client leads or is wrong, and none is that of the first terms, which servers usually have.
+    /// client leads or is wrong, and none is that of the first term, which servers usually have.
     pub fn of_client(number: u64) -> Self {
-        const VALUES: [u64; 7] = [6, 4, 3, 8, 10, 9, 11];
+        const VALUES: [u64; 7] = [6, 1, 3, 10, 4, 8, 11];
         let index = usize::try_from(number.saturating_sub(1)).unwrap_or_default();
         Self::Value(VALUES[index % VALUES.len()])
     }
