@@ -27,6 +27,7 @@
 //! | `observe` | a replay, and what reads its steps: lanes, metrics and requests |
 //! | `wording` | the sentence for one fault, command or note |
 //! | `input` | opens a run and reads commands. [`Host`] lets the page hold back a user's program |
+//! | `membership` | tells the members of a cluster from its spares |
 //!
 //! **The [`Timeline`]** is the run with its past. Its *playhead* is the position that is shown, and
 //! its *tip* the furthest one played so far. It goes back by restoring a checkpoint and playing on from
@@ -79,6 +80,7 @@
 
 mod explain;
 mod input;
+mod membership;
 mod observe;
 mod present;
 mod simulation;

@@ -185,7 +185,7 @@ impl Simulation {
     /// The servers that are hidden until they are added.
     fn spares(&self) -> NodeSet {
         if self.has_spares {
-            crate::story::faults::spares(Faults::of(&self.timeline).world)
+            crate::membership::spares(Faults::of(&self.timeline).world)
         } else {
             NodeSet::default()
         }

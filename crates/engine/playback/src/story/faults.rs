@@ -13,7 +13,6 @@ use sim::{ActiveFaults, Choice, Fault, Host, HostStatus, PacketId, World, fault_
 use system_api::{Cluster, Roster, Texts};
 
 pub use self::verbs::MemberChange;
-pub(crate) use self::verbs::spares;
 use crate::observe::request::RequestLog;
 use crate::timeline::Timeline;
 use crate::wording::actions::Sentences;

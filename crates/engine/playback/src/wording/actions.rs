@@ -8,7 +8,7 @@ use sim::{
 };
 use system_api::{Cluster, Message, Node, command_text};
 
-use crate::story::faults::spares;
+use crate::membership::spares;
 
 /// Describes what is done to the nodes of a world.
 #[derive(Clone, Copy)]

@@ -34,6 +34,7 @@ const COMMAND: Layered = Layered {
 const PLAYBACK: Layered = Layered {
     folder: "crates/engine/playback/src/",
     layers: &[
+        "membership",
         "input",
         "wording",
         "observe",

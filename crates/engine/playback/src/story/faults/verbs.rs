@@ -2,11 +2,12 @@
 
 use protocol::{NodeId, NodeSet};
 use scene::ActorId;
-use sim::{Step, World};
-use system_api::{Cluster, Playground, Role, menu_action, plain_choice};
+use sim::Step;
+use system_api::{Playground, Role, menu_action, plain_choice};
 use view_model::{MenuAction, Verbs};
 
 use super::Faults;
+use crate::membership::members;
 
 /// A change of the number of members by one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -124,23 +125,4 @@ impl Faults<'_> {
     pub fn network(&self) -> run_format::Network {
         self.world.setup().network
     }
-}
-
-pub(super) fn members(world: &World<Cluster>) -> NodeSet {
-    world.config().system.quorums(world).first().map(|(voters, _)| *voters).unwrap_or_default()
-}
-
-/// The servers that are no members, and either are switched off or have never taken part. Only a
-/// system whose members can change has any.
-pub(crate) fn spares(world: &World<Cluster>) -> NodeSet {
-    let system = world.config().system;
-    if system.spec().playground.is_none_or(|playground| playground.membership.is_none()) {
-        return NodeSet::default();
-    }
-    let is_idle = |node: &NodeId| {
-        world.process(*node).is_none()
-            || system.status(world, *node).epoch.is_none_or(|epoch| epoch.number == 0)
-    };
-    let servers: NodeSet = world.config().roster.servers().collect();
-    servers.without(members(world)).iter().filter(is_idle).collect()
 }
