@@ -93,7 +93,9 @@ impl App {
         html! {
             <>
                 { own_bar.unwrap_or_else(|| self.bar()) }
-                if self.shows_details() { { self.time_row(None, Html::default(), Html::default()) } }
+                if self.shows_details() {
+                    { self.time_row(None, Html::default(), Html::default()) }
+                }
             </>
         }
     }

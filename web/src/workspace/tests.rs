@@ -86,6 +86,7 @@ fn invalid_setting_is_reported_at_field() {
 #[test]
 fn escape_clears_selection_before_drawer() {
     let (mut workspace, fx) = (workspace(""), &mut Effects::default());
+    workspace.view.toggle_drawer(fx);
     workspace.view.select(Some(Selection::Link(0, 1)), &mut workspace.session.runs.active, fx);
     workspace.escape(fx);
     assert!(workspace.pane().selection.is_none() && workspace.view.shows(Tab::Inspect));

@@ -43,7 +43,7 @@ fn press(workspace: &mut Workspace, action: Action) -> String {
 fn paging_crosses_slide_boundaries() {
     let workspace = &mut open("");
     assert_eq!(press(workspace, PlaybackAction::PreviousStop.into()), "slide=locks&pause=0");
-    assert_eq!(press(workspace, PlaybackAction::NextStop.into()), "slide=holder&pause=0");
+    assert_eq!(press(workspace, PlaybackAction::NextStop.into()), "slide=holder&pause=1");
     assert_eq!(press(workspace, PlaybackAction::PreviousStop.into()), "slide=locks&pause=0");
 }
 

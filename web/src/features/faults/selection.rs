@@ -81,14 +81,14 @@ fn of_node(pane: &Pane, intent: &Callback<Intent>) -> Html {
     let (actions, verbs) = (&pane.data.actions, &pane.data.verbs);
     let queue = pane.data.layout.tree.as_ref().and_then(|_| candidate_button(pane, intent));
     let is_candidate = queue.is_some() && is_candidate(pane);
-    // A pause is what breaks a lease.
+    // A lease is broken by a pause of its holder, or by a jump of its server's clock.
     let has_leases = is_candidate || actions.iter().any(|action| action.verb == "jump");
     let is_client = pane.selected_client().is_some();
     let has_field = verbs.example.is_some() && is_client && !is_candidate;
     let mut faults = if has_field {
         vec!["crash"]
     } else if has_leases && (is_candidate || verbs.actions.len() <= 2) {
-        vec!["crash", "cut", "pause"]
+        vec!["crash", "cut", if is_client { "pause" } else { "jump" }]
     } else if verbs.actions.is_empty() && verbs.obstacle.is_none() {
         vec!["crash", "cut", "slow"]
     } else {

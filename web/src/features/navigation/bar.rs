@@ -6,7 +6,7 @@ use view_model::ActiveFault;
 use yew::{Callback, Html, Properties, classes, function_component, html};
 
 use super::{Navigation, Progress};
-use crate::ui::intent::{FaultIntent, Intent, PlaybackAction, ToolAction, action_info};
+use crate::ui::intent::{FaultIntent, Intent, PlaybackAction, RunAction, ToolAction, action_info};
 use crate::ui::widgets::{button, icon_button, on_action};
 
 /// The longest command that can be the label of a button.
@@ -34,10 +34,16 @@ pub(crate) struct BarProps {
 pub(crate) fn Bar(props: &BarProps) -> Html {
     let BarProps { navigation, choice, diagnosis, hint, views, has_timeline, children, intent } =
         props;
+    let way_back = RunAction::BackToScript.into();
     let offers = match (choice, side_buttons(navigation, intent), diagnosis) {
         // An example may end on the answer to a question, whose choices stay.
         (Some(choice), buttons, _) if navigation.ends_example() => {
             html! { <>{ choice.clone() }<div class="way-on wide-only">{ buttons }</div></> }
+        }
+        // The node that was just crashed is still selected, and a speaker needs the way back.
+        (Some(choice), ..) if navigation.side_actions.contains(&way_back) => {
+            let button = button(way_back, "", intent);
+            html! { <>{ choice.clone() }<div class="way-on wide-only">{ button }</div></> }
         }
         (Some(choice), ..) => choice.clone(),
         (None, buttons, _) if navigation.ends_example() => buttons.unwrap_or_default(),

@@ -62,6 +62,8 @@ fn outcome_stays_while_its_interval_is_selected() {
 #[test]
 fn outcome_follows_the_run_that_plays_on() {
     let mut page = at_outcome();
+    // Details adds the row of the baseline.
+    page.view.drawer.is_open = true;
     let outcome_us = page.session.at_us();
     page.session.seek(Seek::To(outcome_us + 2_000_000), &mut Effects::default());
     let shown = layout(&mut page).unwrap();

@@ -170,10 +170,10 @@ impl Form<'_> {
                 <SlideGrid {deck} current={draft.selected} {on_select} {on_edit} {unchecked} />
                 { self.other_drafts() }
                 <div class="button-row deck-file">
-                    { button_enabled_if(has_slides, ExportAction::SaveDeck, "quiet", intent) }
+                    { button_enabled_if(has_slides, ExportAction::SaveDeck, "small", intent) }
                     { own_copy_hint(deck) }
-                    { button(ToolAction::DeckAsText, "quiet", intent) }
-                    { button(DialogAction::NewTalk, "quiet", intent) }
+                    { button(ToolAction::DeckAsText, "small", intent) }
+                    { button(DialogAction::NewTalk, "small", intent) }
                 </div>
             </div>
         }

@@ -433,6 +433,13 @@ fn refuse(error: &str, slide: usize, fx: &mut Effects) {
 fn set_text(deck: &mut Deck, field: Field, text: String) -> Result<(), String> {
     let Some(slide) = field.slide().and_then(|index| deck.slides.get_mut(index)) else {
         if field == Field::DeckTitle {
+            // The opening card shows the title of the talk, until it is given another.
+            if let Some(Content::Card(card)) =
+                deck.slides.first_mut().map(|slide| &mut slide.content)
+                && card.title == deck.title
+            {
+                card.title.clone_from(&text);
+            }
             deck.title = text;
         }
         return Ok(());

@@ -438,6 +438,21 @@ fn every_start_keeps_the_present_talk() {
 }
 
 #[test]
+fn opening_card_follows_the_title_until_it_has_its_own() {
+    let mut tab = Tab::open(&MemoryStore::default());
+    let lesson = catalog::decks::built_in("zookeeper-elections").unwrap();
+    tab.draft.start(TalkStart::Lesson(lesson), &mut tab.page, &mut tab.fx);
+    for (field, text, shown) in [
+        (Field::DeckTitle, "Mine", "Mine"),
+        (Field::Title(0), "Welcome", "Welcome"),
+        (Field::DeckTitle, "Ours", "Welcome"),
+    ] {
+        tab.edit(Edit::SetText(field, text.to_owned()));
+        assert_eq!(catalog::decks::title(&tab.draft.normalized().slides[0]), shown);
+    }
+}
+
+#[test]
 fn found_slides_can_be_added_twice() {
     let mut tab = Tab::open(&MemoryStore::default());
     let lesson = catalog::decks::built_in("zookeeper").unwrap();

@@ -17,6 +17,7 @@ const TERMS_SHOWN: usize = 3;
 
 pub(super) fn view(results: &Results<'_>, props: &GalleryProps) -> Html {
     let query = props.query.trim();
+    let as_cards = |entries: &[&Entry]| cards(entries, props);
     html! {
         <>
             if results.entries.is_empty() && results.terms.is_empty() {
@@ -30,7 +31,7 @@ pub(super) fn view(results: &Results<'_>, props: &GalleryProps) -> Html {
                 </p>
             }
             <div>
-                { section("Best matches", &results.entries, CARDS_SHOWN, &|some| cards(some, props)) }
+                { section("Best matches", &results.entries, CARDS_SHOWN, &as_cards) }
                 { section("Glossary", &results.terms, TERMS_SHOWN, &definitions) }
             </div>
         </>
@@ -117,9 +118,10 @@ fn card(entry: &Entry, props: &GalleryProps) -> Html {
         return scenarios::card(&props.cards, index, Some(kind.clone()), &props.intent);
     }
     let open = open(entry, props);
+    let onclick = props.intent.reform(move |_| open.clone());
     html! {
         <li key={format!("{target:?}")}>
-            <button type="button" class="gallery-card" onclick={props.intent.reform(move |_| open.clone())}>
+            <button type="button" class="gallery-card" {onclick}>
                 <span class="card-text">
                     <span class="card-eyebrow">{ kind.clone() }</span>
                     <b>{ title.clone() }</b>
