@@ -52,10 +52,11 @@ function measure(page) {
   });
 }
 
-async function assertPictureFirst(page, where) {
+/** A scenario has a larger caption and a narrower column than a run without stops, and fewer controls. */
+async function assertPictureFirst(page, where, { shareMin = 0.65, controlsMin = 7 } = {}) {
   await page.waitForSelector(".pane:not(.is-moving)");
   const { share, fills, words, controls, cut, stage } = await measure(page);
-  assert.ok(share >= 0.7, `${where}: the picture takes ${share} of the window`);
+  assert.ok(share >= shareMin, `${where}: the picture takes ${share} of the window`);
   // A client that a lesson has yet to introduce keeps its place free, so the drawing is whole only once it appears.
   const isWhole = await page.evaluate(() => {
     const drawn = document.querySelectorAll("#stage .actor").length;
@@ -63,7 +64,7 @@ async function assertPictureFirst(page, where) {
   });
   assert.ok((!isWhole || Math.max(...fills) >= 0.8) && Math.min(...fills) >= 0.5, `${where}: the drawing fills ${fills} of its room`);
   assert.ok(words.length > 15 && words.length <= 112, `${where}: ${words.length} words: ${words.join(" ")}`);
-  assert.ok(controls.length > 10 && controls.length <= 24, `${where}: ${controls.length} controls: ${controls.join(", ")}`);
+  assert.ok(controls.length > controlsMin && controls.length <= 24, `${where}: ${controls.length} controls: ${controls.join(", ")}`);
   assert.deepEqual(cut, [], `${where}: text is cut off`);
   return stage;
 }
@@ -96,7 +97,7 @@ for (const system of pick(["raft", "zookeeper"], SYSTEMS)) {
     await chooseSystem(page, system);
     await api(page).pause();
     await api(page).seek(400_000);
-    await assertPictureFirst(page, "home");
+    await assertPictureFirst(page, "home", { shareMin: 0.7, controlsMin: 10 });
     for (let scenario = 0; scenario < pick(1, 3); scenario += 1) {
       await page.keyboard.press("g");
       await pressAndPause(page, `.gallery-card >> nth=${scenario}`);

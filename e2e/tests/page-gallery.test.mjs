@@ -161,7 +161,7 @@ test("the course remembers the reader's place", async () => {
 });
 
 for (const [theme, size] of variants()) {
-  test(`each shelf is one click away, fits, and axe finds nothing, ${theme}, ${SIZES[size].width} px wide`, async () => {
+  test(`each shelf is one click from the lessons, fits, and axe finds nothing, ${theme}, ${SIZES[size].width} px wide`, async () => {
     const page = await synod.openPage({ hash: "scenario=double-vote", theme, size: SIZES[size] });
     const overflow = (selector) => page.locator(selector).evaluate((it) => it.scrollWidth - it.clientWidth);
     const assertWhole = async (name) => {
@@ -173,7 +173,8 @@ for (const [theme, size] of variants()) {
     };
     assert.equal(await overflow(".header"), 0);
     for (const [shelf, item] of [["lessons", ".deck-tile"], ["exercises", ".exercise-tile"], ["gallery", ".thumbnail svg"]]) {
-      await page.click(`#do-${shelf}`);
+      await page.keyboard.press("Shift+L");
+      await page.click(`#shelf-${shelf}`);
       await page.waitForSelector(item);
       const { y, height } = await page.locator(item).first().boundingBox();
       assert.ok(y + height < SIZES[size].height, `${shelf} begins on the first screen`);

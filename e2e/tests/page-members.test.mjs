@@ -102,11 +102,12 @@ test("entries that a snapshot replaces look different from present and from miss
   await api(page).seek(580_000);
   const kinds = await page.evaluate(() =>
     [...document.querySelectorAll(".logs .log-row:not(.log-head)")].map((row) =>
-      [...row.querySelectorAll(".cell")].slice(0, 8).map((cell) => cell.className.match(/is-(compacted|none|committed|open)/)[1].slice(0, 4)).join(" "),
+      [...row.querySelectorAll(".cell")].slice(-7).map((cell) => cell.className.match(/is-(compacted|none|committed|open)/)[1].slice(0, 4)).join(" "),
     ),
   );
-  const full = [...Array(6).fill("comp"), "comm", "comm"].join(" ");
-  assert.deepEqual(kinds, [full, full, ["open", "open", ...Array(6).fill("none")].join(" ")]);
+  // These are the entries 2 to 8.
+  const full = [...Array(5).fill("comp"), "comm", "comm"].join(" ");
+  assert.deepEqual(kinds, [full, full, ["open", ...Array(6).fill("none")].join(" ")]);
   await page.done();
 });
 

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { chooseSystem } from "../lib/controls.mjs";
 import { recorded } from "../lib/scenarios.mjs";
 import { api, start } from "../lib/synod.mjs";
 
@@ -36,7 +37,7 @@ test("a gap in the slots is visible, and a new leader fills it", async () => {
 
 test("a client writes, and every server executes it", async () => {
   const page = await synod.openPage();
-  await page.selectOption(".crumb-system", "multipaxos");
+  await chooseSystem(page, "multipaxos");
   await api(page).pause();
   await api(page).seek(1000000);
   await api(page).inject("c1 put q 42");

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
-import { choose, openTab } from "../lib/controls.mjs";
+import { choose, chooseSystem, openTab } from "../lib/controls.mjs";
 import { SIZES, api, axe, screenshot, start, variants } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -62,7 +62,7 @@ for (const [theme, size] of variants()) {
 
 test("a system without experiments says why, and names those that have them", async () => {
   const page = await synod.openPage();
-  await page.selectOption(".crumb-system", "zookeeper");
+  await chooseSystem(page, "zookeeper");
   await choose(page, "tools", "compare");
   await page.click("#do-experiments");
   await page.waitForSelector("#dialog-close:focus");

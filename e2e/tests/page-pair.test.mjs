@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
-import { openTab } from "../lib/controls.mjs";
+import { openTab, shownSystem } from "../lib/controls.mjs";
 import { SIZES, api, axe, screenshot, start, variants } from "../lib/synod.mjs";
 import { pick } from "../lib/tier.mjs";
 import { eventually, until } from "../lib/wait.mjs";
@@ -104,7 +104,7 @@ test("a fault can stay on one side, and an unknown command changes nothing on th
   await eventually.match(() => page.textContent(".notices"), /^Not applied to Raft: /);
   await page.click("#do-alone");
   assert.equal((await state()).other_frame, undefined);
-  await eventually.equal(() => page.inputValue(".crumb-system"), "pbft", "the selected run stays");
+  await eventually.equal(() => shownSystem(page), "pbft", "the selected run stays");
   await page.done();
 });
 

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { openTab } from "../lib/controls.mjs";
+import { chooseSystem, openTab } from "../lib/controls.mjs";
 import { recorded } from "../lib/scenarios.mjs";
 import { SIZES, api, axe, start } from "../lib/synod.mjs";
 import { pick } from "../lib/tier.mjs";
@@ -25,7 +25,7 @@ const rows = (page) =>
 
 test("the table of ballots shows what each acceptor did, and keeps its height", async () => {
   const page = await synod.openPage();
-  await page.selectOption(".crumb-system", "paxos");
+  await chooseSystem(page, "paxos");
   await api(page).pause();
   const height = () => page.evaluate(() => document.querySelector(".grid").getBoundingClientRect().height);
   await api(page).seek(0);
@@ -42,7 +42,7 @@ test("the table of ballots shows what each acceptor did, and keeps its height", 
 
 test("the legend names the roles of Paxos, and a proposer can be told to start a ballot", async () => {
   const page = await synod.openPage();
-  await page.selectOption(".crumb-system", "paxos");
+  await chooseSystem(page, "paxos");
   await api(page).pause();
   await openTab(page, "legend");
   const legend = await page.textContent(".legend");
@@ -79,7 +79,7 @@ test("no cell of the table is cut off, and no names on the timeline overlap, in 
 
 test("the model check finds the bug that needs three ballots, states its bounds, and opens the counterexample", async () => {
   const page = await synod.openPage();
-  await page.selectOption(".crumb-system", "paxos");
+  await chooseSystem(page, "paxos");
   await page.locator("#stage").press("v");
   await page.selectOption("#seek-flaw", "lowest-report");
   await page.getByRole("button", { name: "Check", exact: true }).press("Enter");

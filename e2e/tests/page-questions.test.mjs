@@ -35,6 +35,7 @@ after(() => synod.stop());
 async function atQuestion(options) {
   const page = await synod.openPage(options);
   assert.deepEqual(await api(page).open(DECK), { ok: true, error: null });
+  await forward(page);
   return page;
 }
 

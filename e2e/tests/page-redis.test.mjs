@@ -19,6 +19,7 @@ const texts = (page, selector) => () => page.locator(selector).allTextContents()
 
 test("a paused holder leads to two holders and a stale write, also from a link, and rewinds", async () => {
   const page = await opened("paused-holder", 12_200_000);
+  await page.click("#do-details");
   await eventually.deepEqual(texts(page, ".tier-title"), ["REDIS", "CLIENTS", "STORAGE"]);
   await eventually.equal(() => page.locator(".link").count(), 4, "only nodes that talk have a wire");
   await eventually.match(shown(page, "s1"), /lock = c2/);
@@ -35,6 +36,7 @@ test("a paused holder leads to two holders and a stale write, also from a link, 
   await api(reader).seek(500_000);
   await eventually.match(shown(reader, "s1"), /lock = c1/);
   await eventually.deepEqual(texts(reader, ".actor .alert-tag"), []);
+  await openTab(reader, "events");
   await reader.click("#invariants-button");
   await reader.click(".invariant .assumptions summary >> nth=0");
   await eventually.ok(() => reader.isVisible(".invariant .assumptions[open] p"));
@@ -60,14 +62,14 @@ test("the TTL bar drains with simulated time, also between events", async () => 
 });
 
 test("two clicks or taps pause a client, and two more make a clock jump", async () => {
-  for (const [press, row, options] of [["click", "verb", {}], ["tap", "bar", { size: SIZES.phone, touch: true }]]) {
+  for (const [press, options] of [["click", {}], ["tap", { size: SIZES.phone, touch: true }]]) {
     const page = await opened("redlock-clock-jump", 500_000, options);
     await eventually.match(shown(page, "c1"), /[3-5] of 5,? needs 3.*\d\.\d s/);
     await page[press](`${handle("c1")} .body`);
-    await page[press](`#${row}-pause-node`);
+    await page[press]("#verb-pause-node");
     await eventually.match(shown(page, "c1"), /paused/);
     await page[press](handle("s2"));
-    await page[press](`#${row}-jump-clock`);
+    await page[press]("#verb-jump-clock");
     await api(page).seek(900_000);
     await eventually.match(shown(page, "s2"), /lock is free/);
     await eventually.match(shown(page, "s2"), /clock \+10 s/);

@@ -26,7 +26,7 @@ async function open(text, ms, options) {
 
 const scenario = (name) => recorded(`${name}.toml`).text;
 const events = (page) => page.locator(".sequence-events li").allTextContents();
-const shown = (page) => page.locator(".arrangements input:checked").getAttribute("id");
+const shown = (page) => page.getAttribute(".pane", "class").then((names) => `show-${/shows-(\w+)/.exec(names)[1]}`);
 const painting = (page) => page.locator(".sequence canvas").evaluate((canvas) => canvas.toDataURL());
 
 test("scenarios and links choose the view, which changes nothing in the run", async () => {
@@ -155,6 +155,7 @@ test("Why? names the tested causes of a violation, and replays the run without o
 
 test("at an outcome Why? explains the outage, and offers the last event", async () => {
   const page = await synod.openPage({ hash: "deck=zookeeper&slide=election&pause=1" });
+  await page.click("#do-details");
   await page.click(handle("c1"));
   await page.keyboard.press("x");
   await eventually.match(() => page.textContent(".headline"), /c1 crashes/);
@@ -191,6 +192,7 @@ for (const [theme, size] of variants()) {
 
 test("a name or a lifeline selects its node, and has its menu", async () => {
   const page = await synod.openPage({ hash: "deck=pbft&slide=three-phases&stop=3" });
+  await page.click("#do-details");
   const canvas = page.locator(".sequence canvas");
   const picked = page.locator(".sequence-picked");
   await eventually.ok(async () => 0 < (await events(page)).length);

@@ -54,7 +54,7 @@ test("Why? moves the spotlight to its event", async () => {
   const page = await synod.openPage({ hash: "deck=raft&slide=introduction&pause=1" });
   await api(page).seek(215_000);
   assert.deepEqual(await spotlight(page), []);
-  await page.click("#do-why");
+  await page.keyboard.press("Shift+W");
   await eventually.equal(async () => (await spotlight(page))[0], "node:0");
   assert.equal(await page.locator(".why h2 .mention").first().textContent(), "s1");
   await page.click("#close-why");

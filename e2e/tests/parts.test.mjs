@@ -241,7 +241,7 @@ test("a dialog that a menu opens after a download gives the focus back to the me
   }
   await dialog(page).waitFor();
   release();
-  await eventually.match(() => page.textContent(".dialog-title"), /Compare/);
+  await eventually.match(() => page.textContent(".dialog-title"), /Inject a bug/);
   await page.keyboard.press("Escape");
   await eventually.equal(() => page.evaluate(() => document.activeElement.id), "tools-button");
   await page.done();
