@@ -15,7 +15,7 @@ use web_sys::{
 use yew::Callback;
 
 use super::listener::Listener;
-use super::{page, window};
+use super::page;
 use crate::base::round_to_u64;
 
 /// Larger files are rejected: a saved run is a few kilobytes.
@@ -84,11 +84,16 @@ pub(crate) fn image_url(svg: &str) -> String {
 fn save_png(name: &str, image: &HtmlImageElement) -> Result<(), JsValue> {
     // Browsers refuse a larger canvas.
     let scaled = |side: u32| (side * PngExport::SCALE).min(side * 16_384 / image.width().max(1));
-    download(name, &png_url(image, (scaled(image.width()), scaled(image.height())))?)
+    let size = (scaled(image.width()), scaled(image.height()));
+    download(name, &read_drawn(image, size, |canvas, _| canvas.to_data_url())?)
 }
 
-/// A data URL of an image that has loaded, as a PNG of this size in pixels.
-fn png_url(image: &HtmlImageElement, (width, height): (u32, u32)) -> Result<String, JsValue> {
+/// Draws an image that has loaded on a canvas of this size in pixels, and reads that.
+fn read_drawn<T>(
+    image: &HtmlImageElement,
+    (width, height): (u32, u32),
+    read: impl FnOnce(&HtmlCanvasElement, &CanvasRenderingContext2d) -> Result<T, JsValue>,
+) -> Result<T, JsValue> {
     let canvas: HtmlCanvasElement = page().create_element("canvas")?.unchecked_into();
     canvas.set_width(width);
     canvas.set_height(height);
@@ -96,23 +101,29 @@ fn png_url(image: &HtmlImageElement, (width, height): (u32, u32)) -> Result<Stri
     let context: CanvasRenderingContext2d = context.unchecked_into();
     let (width, height) = (width.into(), height.into());
     context.draw_image_with_html_image_element_and_dw_and_dh(image, 0.0, 0.0, width, height)?;
-    let url = canvas.to_data_url();
+    let result = read(&canvas, &context);
     // Safari limits the memory of all canvases, and is slow to collect those that are unused.
     canvas.set_width(0);
-    url
+    result
 }
 
-/// A pending conversion of an SVG document to the bytes of a PNG.
-pub(crate) struct PngConversion {
+/// An image with four bytes for each pixel: red, green, blue and alpha.
+pub(crate) struct Bitmap {
+    pub(crate) rgba: Vec<u8>,
+    pub(crate) size: (u32, u32),
+}
+
+/// A pending conversion of an SVG document to a [`Bitmap`].
+pub(crate) struct Rasterisation {
     _listeners: [Listener; 2],
 }
 
-impl PngConversion {
-    /// Calls `done` with a PNG of this size in pixels, or with `None` if the browser fails.
+impl Rasterisation {
+    /// Calls `done` with a bitmap of this size in pixels, or with `None` if the browser fails.
     pub(crate) fn start(
         svg: &str,
         (width, height): (f64, f64),
-        done: &Callback<Option<Vec<u8>>>,
+        done: &Callback<Option<Bitmap>>,
     ) -> Option<Self> {
         let pixels = |length| u32::try_from(round_to_u64(length)).ok();
         let size = (pixels(width)?, pixels(height)?);
@@ -120,17 +131,18 @@ impl PngConversion {
         // A broken image cannot be drawn, so both events end the same way.
         let listeners = ["load", "error"].map(|kind| {
             let (source, done) = (image.clone(), done.clone());
-            Listener::new(&image, kind, move |_| done.emit(png_bytes(&source, size)))
+            Listener::new(&image, kind, move |_| done.emit(bitmap(&source, size)))
         });
         image.set_src(&image_url(svg));
         Some(Self { _listeners: listeners })
     }
 }
 
-fn png_bytes(image: &HtmlImageElement, size: (u32, u32)) -> Option<Vec<u8>> {
-    let url = png_url(image, size).ok()?;
-    let binary = window().atob(url.strip_prefix("data:image/png;base64,")?).ok()?;
-    binary.chars().map(|byte| u8::try_from(byte).ok()).collect()
+fn bitmap(image: &HtmlImageElement, size: (u32, u32)) -> Option<Bitmap> {
+    let pixels = read_drawn(image, size, |_, context| {
+        context.get_image_data(0.0, 0.0, size.0.into(), size.1.into())
+    });
+    Some(Bitmap { rgba: pixels.ok()?.data().0, size })
 }
 
 /// Receives at least one file, or an error message.

@@ -8,13 +8,13 @@ use yew::{AttrValue, Callback, Component, Context, Html, Properties, html};
 use super::printed::PrintedSlides;
 use crate::base::ByAddress;
 use crate::ports::delayed::Delayed;
-use crate::ports::files::{self, PngConversion};
+use crate::ports::files::{self, Bitmap, Rasterisation};
 use crate::ports::frames::now_ms;
 use crate::tools::export::slug;
 
 /// How long the job plays the deck before the page takes input again.
 const SLICE_MS: f64 = 30.0;
-/// A slide has 2,400 pixels across: more than a projector, and about 200 kB for a picture.
+/// A slide has 2,400 pixels across: more than a projector, and about 50 kB for a picture.
 const PIXELS_PER_POINT: f64 = 2.5;
 /// The part of the time for a PPTX file that playing the deck takes.
 const PLAYING_SHARE: f64 = 0.3;
@@ -54,14 +54,14 @@ struct Job {
 /// What the job waits for.
 enum Stage {
     Playing { _next_slice: Delayed },
-    Converting { _next_png: PngConversion },
+    Converting { _next_bitmap: Rasterisation },
     Printing(ByAddress<Vec<Page>>),
     Ended,
 }
 
 enum Msg {
     Play,
-    Converted(Option<Vec<u8>>),
+    Drawn(Option<Bitmap>),
 }
 
 impl Component for Job {
@@ -86,11 +86,11 @@ impl Component for Job {
                 Format::Pptx => convert_or_save(builder, &self.pngs, context),
                 Format::Pdf => Stage::Printing(ByAddress::new(builder.pages().to_vec())),
             },
-            Msg::Converted(Some(png)) => {
-                self.pngs.push(png);
+            Msg::Drawn(Some(Bitmap { rgba, size })) => {
+                self.pngs.push(pptx::png(&rgba, size));
                 convert_or_save(builder, &self.pngs, context)
             }
-            Msg::Converted(None) => end(CANNOT_DRAW.to_owned(), context),
+            Msg::Drawn(None) => end(CANNOT_DRAW.to_owned(), context),
         };
         true
     }
@@ -151,8 +151,8 @@ fn images(builder: &Builder) -> impl Iterator<Item = &Image> {
 fn convert_or_save(builder: &Builder, pngs: &[Vec<u8>], context: &Context<Job>) -> Stage {
     if let Some(Image { area, svg, .. }) = images(builder).nth(pngs.len()) {
         let size = (area.width * PIXELS_PER_POINT, area.height * PIXELS_PER_POINT);
-        return match PngConversion::start(svg, size, &context.link().callback(Msg::Converted)) {
-            Some(conversion) => Stage::Converting { _next_png: conversion },
+        return match Rasterisation::start(svg, size, &context.link().callback(Msg::Drawn)) {
+            Some(pending) => Stage::Converting { _next_bitmap: pending },
             None => end(CANNOT_DRAW.to_owned(), context),
         };
     }

@@ -2,6 +2,7 @@
 //! Slides takes no SVG.
 
 mod package;
+mod picture;
 mod shapes;
 mod table;
 mod template;
@@ -10,6 +11,7 @@ mod zip;
 use render::svg::escape;
 
 use self::package::{Package, Relationships};
+pub use self::picture::png;
 use self::shapes::{BODY, emu, plain_text, shape, tree};
 use self::template::{MASTER_COLOURS, NOTES_SIZE, SLIDE_IMAGE};
 use super::page::{Page, Role, SIZE};
