@@ -45,7 +45,6 @@ class CodeEngine {
   #totalMs = 0;
   /** The time of the slow requests since the browser last had control. */
   #blockingMs = 0;
-  #encoder = new TextEncoder();
   #decoder = new TextDecoder();
 
   isReady() {
@@ -68,17 +67,17 @@ class CodeEngine {
   }
 
   /**
-   * Answers a request; both are the JSON of `javascript_wire`. After a trap, the state of the module is unknown, so the
-   * next request gets a new instance, without contexts.
-   * @param {string} request
-   * @returns {string}
+   * Answers a request; both are the JSON of `javascript_wire`, in UTF-8. The response is valid until the next request.
+   * After a trap, the state of the module is unknown, so the next request gets a new instance, without contexts.
+   * @param {Uint8Array} request
+   * @returns {Uint8Array}
    */
   execute(request) {
-    const mayStart = !/^\{"(Step|Drop|List)"/.test(request);
-    if (mayStart && !this.allowed.has(JSON.stringify(JSON.parse(request).Start.boot.files))) {
+    const mayStart = !["Step", "Drop", "List"].some((kind) => isRequestOf(kind, request));
+    if (mayStart && !this.allowed.has(JSON.stringify(JSON.parse(this.#decoder.decode(request)).Start.boot.files))) {
       return backstopResponse("the code may not run until you press Run");
     }
-    if (BLOCKING_MS_MAX < this.#blockingMs && !request.startsWith('{"Drop"')) {
+    if (BLOCKING_MS_MAX < this.#blockingMs && !isRequestOf("Drop", request)) {
       return backstopResponse(`the code is too slow, and has blocked the page for ${BLOCKING_MS_MAX / 1000} s`);
     }
     const startedMs = performance.now();
@@ -96,15 +95,14 @@ class CodeEngine {
     }
   }
 
-  /** @param {string} request */
+  /** @param {Uint8Array} request */
   #call(request) {
     const { memory, reserve, execute, address } = (this.#exports ??= this.#instantiate());
-    const bytes = this.#encoder.encode(request);
     // Each call may grow the memory, which replaces its buffer.
-    const start = reserve(bytes.length);
-    new Uint8Array(memory.buffer).set(bytes, start);
+    const start = reserve(request.length);
+    new Uint8Array(memory.buffer).set(request, start);
     const length = execute();
-    return this.#decoder.decode(new Uint8Array(memory.buffer, address(), length));
+    return new Uint8Array(memory.buffer, address(), length);
   }
 
   #instantiate() {
@@ -151,6 +149,20 @@ class CodeEngine {
   }
 }
 
+/**
+ * @param {string} kind a variant of `Request`
+ * @param {Uint8Array} request
+ */
+function isRequestOf(kind, request) {
+  const start = `{"${kind}"`;
+  for (let index = 0; index < start.length; index += 1) {
+    if (request[index] !== start.charCodeAt(index)) {
+      return false;
+    }
+  }
+  return true;
+}
+
 /** @param {unknown} error */
 function describeTrap(error) {
   if (error instanceof Backstop) {
@@ -166,7 +178,7 @@ function describeTrap(error) {
 
 /** @param {string} message */
 function backstopResponse(message) {
-  return JSON.stringify({ Failed: [[], { kind: "Backstop", message, location: null }] });
+  return new TextEncoder().encode(JSON.stringify({ Failed: [[], { kind: "Backstop", message, location: null }] }));
 }
 
 const codeEngine = new CodeEngine();

@@ -26,7 +26,7 @@ thread_local! {
 #[wasm_bindgen(js_namespace = codeEngine)]
 extern "C" {
     #[wasm_bindgen(js_name = execute)]
-    fn shell_execute(request: &str) -> String;
+    fn shell_execute(request: &[u8]) -> Vec<u8>;
     #[wasm_bindgen(js_name = allow)]
     fn shell_allow(files: &Array);
     #[wasm_bindgen(js_name = revoke)]
@@ -39,7 +39,13 @@ extern "C" {
 
 /// Connects the system of a user's node to the engine, in the page or in a worker.
 pub(crate) fn install() {
-    catalog::user_node::install_engine(shell_execute);
+    catalog::user_node::install_engine(execute);
+}
+
+/// Both modules keep their text in UTF-8, so it crosses as bytes. Converting it to a
+/// string of JavaScript and back would be a large part of a short step.
+fn execute(request: &str) -> String {
+    String::from_utf8(shell_execute(request.as_bytes())).expect("a response is JSON")
 }
 
 /// From now on, runs are held until their program is allowed and the engine has loaded.

@@ -7,8 +7,8 @@ use protocol::{Micros, NodeId};
 use run_format::check::TEXT_MAX;
 use run_format::{Action, Intervention, SavedPosition, SavedRun, Trigger};
 use sim::{Choice, Event, Step, World};
-use system_api::{Cluster, Node};
-use verify::{Advance, ParsedIntervention, Run, Script};
+use system_api::{Cluster, Node, ParsedCommand};
+use verify::{Advance, ParsedIntervention, Run, Script, SystemUnderTest};
 
 use crate::Failure;
 use crate::report::FAILED_CHECK;
@@ -135,13 +135,25 @@ impl Player {
 
     /// Adds a command to the run, and returns its time. It comes after the steps so far, and before
     /// any other at its time.
-    pub(crate) fn intervene(&mut self, at_us: u64, command: String) -> u64 {
+    pub(crate) fn intervene(&mut self, at_us: u64, text: String) -> u64 {
+        let command = Cluster::read_command(self.world(), &text);
+        self.intervene_parsed(at_us, text, command)
+    }
+
+    /// Like [`Self::intervene`], for a caller who knows what its text means. The reader of commands
+    /// is made for pasted text, and takes longer than most steps.
+    pub(crate) fn intervene_parsed(
+        &mut self,
+        at_us: u64,
+        text: String,
+        command: ParsedCommand,
+    ) -> u64 {
         let world = self.run.world();
         // A time in the past would act now, but a replay would take it literally.
         let at_us = at_us.max(world.now().0);
         let nth = if world.now().0 == at_us { world.nth() } else { 0 };
-        let intervention = ParsedIntervention::read(world, Intervention { at_us, nth, command });
-        self.script.interventions.push(intervention);
+        let saved = Intervention { at_us, nth, command: text };
+        self.script.interventions.push(ParsedIntervention { saved, command });
         at_us
     }
 

@@ -9,7 +9,8 @@ use protocol::NodeId;
 use run_format::SavedRun;
 use run_format::check::ACTIONS_MAX;
 use sim::{Choice, Event, Fault, PacketId, World};
-use system_api::{Cluster, Node, Role, command_text};
+use system_api::{Cluster, Node, ParsedCommand, Role, command_text};
+use verify::SystemUnderTest;
 
 use crate::exercise::workload_of;
 use crate::player::{Counterexample, Player};
@@ -136,15 +137,16 @@ impl Stepper {
             Move::Crash(node) => self.inject(STEP_US, Fault::Crash(*node)),
             Move::PowerOff(node) => self.inject(STEP_US, Fault::PowerLoss(*node)),
             Move::Restart(node) => self.inject(RESTART_US, Fault::Restart(*node)),
-            Move::Sync(node) => self.choose(STEP_US, &Choice::Sync(*node)),
-            Move::Close(node, peer) => {
-                self.choose(STEP_US, &Choice::DetectDisconnect(*node, *peer))
-            }
+            Move::Sync(node) => self.choose(STEP_US, Choice::Sync(*node)),
+            Move::Close(node, peer) => self.choose(STEP_US, Choice::DetectDisconnect(*node, *peer)),
             Move::Wake(node) => {
                 let after_us = time_to_wake_us(world, *node)?.max(STEP_US);
-                self.enter(after_us, format!("wake {}", world.name(*node)))
+                let text = format!("wake {}", world.name(*node));
+                self.enter(after_us, text.clone(), ParsedCommand::Deferred(text))
             }
-            Move::Request(command) => self.enter(STEP_US, command.clone()),
+            Move::Request(text) => {
+                self.enter(STEP_US, text.clone(), Cluster::read_command(world, text))
+            }
         })
     }
 
@@ -170,17 +172,24 @@ impl Stepper {
     }
 
     fn inject(&mut self, after_us: u64, fault: Fault) -> bool {
-        self.choose(after_us, &fault.into())
+        self.choose(after_us, fault.into())
     }
 
-    fn choose(&mut self, after_us: u64, choice: &Choice<Node>) -> bool {
+    fn choose(&mut self, after_us: u64, choice: Choice<Node>) -> bool {
         let world = self.player.world();
-        world.check(choice).is_ok() && self.enter(after_us, command_text(world.config(), choice))
+        if world.check(&choice).is_err() {
+            return false;
+        }
+        let text = command_text(world.config(), &choice);
+        self.enter(after_us, text, ParsedCommand::Choice(choice))
     }
 
     /// Returns whether the command has made a step.
-    fn enter(&mut self, after_us: u64, command: String) -> bool {
-        let at_us = self.player.intervene(self.player.world().now().0 + after_us, command);
+    fn enter(&mut self, after_us: u64, text: String, command: ParsedCommand) -> bool {
+        let world = self.player.world();
+        // The run of a failure has only the text.
+        debug_assert_eq!(Cluster::read_command(world, &text).choice(), command.choice());
+        let at_us = self.player.intervene_parsed(world.now().0 + after_us, text, command);
         while self.player.run.interventions_done() < self.player.script.interventions.len() {
             if self.player.advance(at_us).is_none() {
                 return false;
