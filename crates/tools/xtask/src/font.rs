@@ -8,6 +8,7 @@ mod advances;
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
+use std::sync::LazyLock;
 
 use font_subset::{Font, OpenTypeReader};
 use ttf_parser::Face;
@@ -21,8 +22,10 @@ const TABULAR_DIGITS: RangeInclusive<char> = '\u{e071}'..='\u{e07a}';
 /// The tables of a font, by their tags.
 type Tables = BTreeMap<[u8; 4], Vec<u8>>;
 
-/// The font file.
-pub(crate) fn woff2() -> Vec<u8> {
+/// The font file. `cargo xtask serve` needs it after every change, and compressing it takes seconds.
+pub(crate) static WOFF2: LazyLock<Vec<u8>> = LazyLock::new(woff2);
+
+fn woff2() -> Vec<u8> {
     let subset = subset();
     let reader = OpenTypeReader::new(&subset).expect("the subset is a font");
     let tag = |name: String| name.into_bytes().try_into().expect("a tag has four bytes");

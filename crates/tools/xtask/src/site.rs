@@ -341,7 +341,7 @@ fn assemble(
 ) -> TaskResult<String> {
     let glue = emit(GLUE, without_comment_lines(&bindings.glue).as_bytes())?;
     let wasm = emit(WASM, &bindings.wasm)?;
-    let font = emit(FONT, &font::woff2())?;
+    let font = emit(FONT, &font::WOFF2)?;
     let titles = emit(TITLES, titles::json()?.as_bytes())?;
     let parts = format!("data-parts='{}'", list_parts(bindings, &mut emit)?);
     let bytes = format!("data-wasm-bytes=\"{}\"", bindings.wasm.len());
