@@ -7,9 +7,11 @@ const own = document.querySelector("script[data-wasm]").dataset;
 const progress = document.getElementById("shell-progress");
 const bar = document.getElementById("shell-bar");
 const SLOW_AFTER_MS = 8000;
-/** The frames that lay out the page and start its movement, and how long a hidden tab, which has none, waits for them. */
-const [FIRST_FRAMES, FIRST_FRAMES_MS_MAX] = [3, 1000];
-/** How long a first picture waits for them. */
+/** The frames after which a stop of a figure is on screen. */
+const STOP_FRAMES = 3;
+/** How long a hidden tab or frame, which gets no animation frames, waits for them. */
+const FRAMES_MS_MAX = 1000;
+/** How long a first picture waits for the page. */
 const COVERED_MS_MAX = 8000;
 const PAGING_KEYS = ["PageDown", "PageUp"];
 /** The keys besides characters that a slide show may want. */
@@ -29,6 +31,7 @@ const NO_WEBASSEMBLY = "The simulator needs WebAssembly, which this browser bloc
 let fragment = location.hash.slice(1);
 let atUs = null;
 let failed = false;
+let onLaidOut = () => {};
 
 /** What the page calls; see `web/src/ports`. */
 window.synodShell = {
@@ -60,7 +63,7 @@ window.synodShell = {
   started(restart) {
     window.synodShell.restart = restart;
     document.documentElement.dataset.synod = "running";
-    const isMoving = afterFirstFrames();
+    const isMoving = firstMovement();
     workerScript = isMoving.then(() => Promise.all([own.glue, own.search].map(text)));
     workerScript.catch(() => {});
     isMoving.then(() => {
@@ -72,6 +75,8 @@ window.synodShell = {
       tellHost({ synod: "ready" });
     });
   },
+  /** The page has been rendered for the sizes that its elements have. */
+  laidOut: () => onLaidOut(),
   /**
    * Gives a key to the page that embeds this one: see `embed.js`.
    * @param {string} key
@@ -164,7 +169,12 @@ function isForHost(event) {
  */
 async function showStop(stop) {
   await window.synod.open(FIGURE_LINK.replace(/\d+$/, String(stop)));
-  await afterFirstFrames();
+  const frames = async () => {
+    for (let frame = 0; frame < STOP_FRAMES; frame += 1) {
+      await new Promise(requestAnimationFrame);
+    }
+  };
+  await Promise.race([frames(), new Promise((resolve) => setTimeout(resolve, FRAMES_MS_MAX))]);
   tellHost({ synod: "shown", stop });
 }
 
@@ -273,26 +283,16 @@ function keepLessonReadable() {
 }
 
 /**
- * Resolves when work in the background no longer delays the first movement.
+ * Resolves in the first frame of the page that is laid out. Work in the background no longer delays that.
  * @returns {Promise<void>}
  */
-function afterFirstFrames() {
-  // A first picture has to cover the page until that has measured itself, however slow the device is.
+function firstMovement() {
+  // A first picture has to cover the page until then, however slow the device is.
   const isCovered = !document.hidden && window.parent === window && document.querySelector(".first-page") !== null;
-  const overflows = (room) => room.clientWidth > 0 && room.querySelector(".cluster")?.clientWidth > room.clientWidth + 1;
-  const isMeasured = () => document.querySelector("#app .page") && ![...document.querySelectorAll(".stage-room")].some(overflows);
-  const deadline = performance.now() + (isCovered ? COVERED_MS_MAX : FIRST_FRAMES_MS_MAX);
-  const waitForFrames = async () => {
-    for (let left = FIRST_FRAMES; left > 0 && performance.now() < deadline; left -= 1) {
-      await new Promise(requestAnimationFrame);
-      if (isCovered) {
-        // After slow work Yew continues in a timer, which frames can overtake. Two frames follow the measurement.
-        await new Promise((resolve) => setTimeout(resolve));
-        left = isMeasured() ? left : FIRST_FRAMES;
-      }
-    }
-  };
-  return Promise.race([waitForFrames(), new Promise((resolve) => setTimeout(resolve, deadline - performance.now()))]);
+  return new Promise((resolve) => {
+    onLaidOut = () => requestAnimationFrame(() => resolve());
+    setTimeout(resolve, isCovered ? COVERED_MS_MAX : FRAMES_MS_MAX);
+  });
 }
 
 /**

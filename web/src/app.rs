@@ -254,6 +254,7 @@ impl Component for App {
         );
         self.presenter.after_render(&mut self.workspace);
         self.paint();
+        self.browser.report_layout(&self.workspace);
     }
 }
 

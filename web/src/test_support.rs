@@ -52,6 +52,7 @@ pub(crate) fn workspace(fragment: &str) -> Workspace {
         host: None,
         arrows: crate::ui::intent::Arrows::Stops,
         has_site: false,
+        stage_size: None,
         is_narrow: || false,
         create_workbench: || Some(crate::tools::workbench::in_memory()),
     };

@@ -76,6 +76,8 @@ pub(crate) struct Environment {
     pub(crate) arrows: Arrows,
     /// Whether the articles and `embed.js` are beside the page.
     pub(crate) has_site: bool,
+    /// The size that the stage will have, if that is known before the first render.
+    pub(crate) stage_size: Option<(f64, f64)>,
     /// Whether the page currently has the layout for phones.
     pub(crate) is_narrow: fn() -> bool,
     /// Returns `None` until the code of the workbench has loaded.

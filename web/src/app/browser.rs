@@ -14,6 +14,7 @@ use self::scroll::ScrollSync;
 use super::{App, Msg, api, keys};
 use crate::base::Direction;
 use crate::features::drawer::PANEL_ID;
+use crate::pane::Pane;
 use crate::pane::data::{Motion, Size};
 use crate::pane::stage::{CUT_PREVIEW, LASSO, TRAIL};
 use crate::pane::surface::MeasuredElement;
@@ -30,8 +31,8 @@ use crate::ports::media::{self, Theme};
 use crate::ports::parts::{self, Download, Requester};
 use crate::ports::pointer::{self, PointerInput};
 use crate::ports::screen::Screen;
-use crate::ports::shell;
 use crate::ports::{address, clipboard, controls, frames, gauges, keyboard, storage, text_area};
+use crate::ports::{shell, size};
 use crate::session::player::Player;
 use crate::tools::dialogs::{CopyResult, Dialog};
 use crate::tools::presenter::Remote;
@@ -73,6 +74,8 @@ pub(crate) struct Browser {
     /// The cursor over the picture, and the outline of what a press would select, as last painted.
     pub(super) hover: (&'static str, String),
     hover_highlight: HoverHighlight,
+    /// Whether the shell has been told that the page is fit to be seen.
+    is_laid_out: bool,
     editor_to_focus: Option<String>,
     jobs: Vec<(JobKind, Job)>,
     notice_timer: Option<Delayed>,
@@ -96,6 +99,7 @@ impl Browser {
             modal: None,
             hover: Default::default(),
             hover_highlight: HoverHighlight::new(),
+            is_laid_out: false,
             editor_to_focus: None,
             jobs: Vec::new(),
             notice_timer: None,
@@ -243,6 +247,18 @@ impl Browser {
         self.scroll.follow_script(workspace);
     }
 
+    /// Tells the shell of the first render that had the true sizes, and not their estimates.
+    pub(super) fn report_layout(&mut self, workspace: &Workspace) {
+        let fits = |pane: &Pane| {
+            pane.surface.stage.fits() && pane.surface.table.fits() && pane.diagram.container.fits()
+        };
+        let panes = || workspace.session.runs.in_order().into_iter();
+        if !self.is_laid_out && self.timeline.fits() && panes().all(fits) {
+            self.is_laid_out = true;
+            shell::laid_out();
+        }
+    }
+
     fn observe_sizes(&mut self, workspace: &mut Workspace) {
         let link = &self.link;
         let reporter = |region| move || link.callback(move |size| Msg::Resized(region, size));
@@ -338,6 +354,7 @@ pub(super) fn environment(chosen: Arrows) -> Environment {
         host: address::host(),
         arrows,
         has_site: shell::has_site(),
+        stage_size: size::of_first_picture(),
         is_narrow: media::is_narrow,
         create_workbench: crate::tools::workbench::create,
     }

@@ -6,7 +6,7 @@ use yew::{Callback, NodeRef};
 use super::data::Size;
 use super::recent_messages::RecentMessages;
 use crate::ports::canvas::Canvas;
-use crate::ports::size::SizeObserver;
+use crate::ports::size::{self, SizeObserver};
 
 /// An element whose size is observed.
 pub(crate) struct MeasuredElement {
@@ -29,13 +29,23 @@ impl MeasuredElement {
         }
     }
 
-    /// Records a new size, and returns whether it did. A hidden element keeps its last size.
+    /// Records a new size, and returns whether it did.
     pub(crate) fn resize(&mut self, size: Size) -> bool {
-        let is_visible = 1.0 < size.0 && 1.0 < size.1;
-        if is_visible {
+        let is_new = self.is_new(size);
+        if is_new {
             self.size = size;
         }
-        is_visible
+        is_new
+    }
+
+    /// Whether the element has the size for which it was rendered. This forces a layout.
+    pub(crate) fn fits(&self) -> bool {
+        self.node.cast().is_none_or(|element| !self.is_new(size::of_element(&element)))
+    }
+
+    /// A hidden element keeps its last size.
+    fn is_new(&self, size: Size) -> bool {
+        1.0 < size.0 && 1.0 < size.1 && size != self.size
     }
 }
 

@@ -12,10 +12,15 @@ use yew::Html;
 use super::window;
 use crate::base::{round_to_u64, to_f64};
 
-/// Tells the shell that the page has started, so that it can fetch the rest of the program.
+/// Tells the shell that the page has started.
 /// `restart` drops the page's state and starts it again, which the browser tests do in place of a load.
 pub(crate) fn started(restart: impl FnOnce() + 'static) {
     call("started", &Closure::once_into_js(restart));
+}
+
+/// Tells the shell that it can remove its first picture, and fetch the rest of the program.
+pub(crate) fn laid_out() {
+    call("laidOut", &JsValue::UNDEFINED);
 }
 
 /// Passes the current run to the shell, which offers to reopen it after a crash.

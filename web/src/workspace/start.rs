@@ -123,8 +123,9 @@ impl Workspace {
         view.pin_arrangement(options.arrangement);
         view.rules.is_open = options.rules;
         view.is_lecture = options.lecture || launch.is_lecture;
+        let size = environment.stage_size.unwrap_or(STAGE_SIZE);
         let mut session = Session::new(
-            Pane::new(Slot::First, run, options.main_view.map(Into::into), STAGE_SIZE),
+            Pane::new(Slot::First, run, options.main_view.map(Into::into), size),
             player,
         );
         session.player.pending_seek =
