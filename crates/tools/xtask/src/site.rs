@@ -49,7 +49,8 @@ impl Profile {
     /// Only the page of `cargo xtask serve` opens before its engine is built.
     const fn tools(self) -> WasmTools {
         match self {
-            Self::Draft | Self::Serve => WasmTools::FIRST,
+            Self::Draft => WasmTools::FIRST,
+            Self::Serve => WasmTools::OPTIMISED,
             Self::Release | Self::Web => WasmTools::ALL,
         }
     }

@@ -19,16 +19,21 @@ pub(crate) const CONFINE: &str = "synod-confine";
 
 /// The tools that are built together.
 #[derive(Clone, Copy)]
-pub(crate) struct WasmTools(&'static [&'static str]);
+pub(crate) struct WasmTools {
+    packages: &'static [&'static str],
+    profile: &'static str,
+}
 
 impl WasmTools {
     /// What a page without parts needs before it can open.
-    pub(crate) const FIRST: Self = Self(&[BINDGEN]);
-    pub(crate) const ALL: Self = Self(&[BINDGEN, SPLIT, CONFINE]);
+    pub(crate) const FIRST: Self = Self { packages: &[BINDGEN], profile: PROFILE };
+    /// The same, optimised. That takes minutes to compile, and then shortens every rebuild.
+    pub(crate) const OPTIMISED: Self = Self { profile: "serve", ..Self::FIRST };
+    pub(crate) const ALL: Self = Self { packages: &[BINDGEN, SPLIT, CONFINE], profile: PROFILE };
 
     pub(crate) fn compile_command(self) -> Command {
-        let mut build = cargo(&["build", "--profile", PROFILE]);
-        build.args(self.0.iter().flat_map(|tool| ["--package", tool]));
+        let mut build = cargo(&["build", "--profile", self.profile]);
+        build.args(self.packages.iter().flat_map(|tool| ["--package", tool]));
         build
     }
 
@@ -36,7 +41,7 @@ impl WasmTools {
     pub(crate) fn run(self, tool: &str, arguments: &[&OsStr], label: &str) -> TaskResult {
         let estimate = "a minute the first time, then seconds";
         run_with_progress(&mut self.compile_command(), "Compiling the page's tools", estimate)?;
-        let program = target_folder().join(PROFILE).join(format!("{tool}{EXE_SUFFIX}"));
+        let program = target_folder().join(self.profile).join(format!("{tool}{EXE_SUFFIX}"));
         run_with_progress(Command::new(program).args(arguments), label, "seconds")
     }
 }

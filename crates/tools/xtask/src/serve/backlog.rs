@@ -38,7 +38,10 @@ impl Job {
             Self::Engine | Self::EngineUpdate => {
                 [engine::compile_command(), WasmTools::ALL.compile_command()].into()
             }
-            Self::Optimise => [site::compile_command(Profile::Serve)].into(),
+            Self::Optimise => {
+                [site::compile_command(Profile::Serve), WasmTools::OPTIMISED.compile_command()]
+                    .into()
+            }
             Self::Articles => {
                 let mut export = pages::export_command(&workspace::synod(), None)?;
                 // These limits count real time, and a rebuild may take the processors for minutes.
