@@ -80,6 +80,11 @@ pub(super) const ROWS: &[Row] = &[
     time("your node: from an edit to its run", USER_NODE, "edit_ms"),
     time("your node: 100 seeds of the election exercise", USER_NODE, "seeds_ms"),
     time("your node: the checks of the longest step", USER_NODE, "step_ms"),
+    time(
+        "your node: the checks of Paxos, with a quarter of their seeds",
+        &["workers.mjs"],
+        "two_ms",
+    ),
     at_most(
         "your node: the checks in two workers, against one",
         &["workers.mjs"],
