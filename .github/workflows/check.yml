@@ -14,7 +14,7 @@ concurrency:
 
 env:
   # The release on which warnings are errors; `rust-version` in Cargo.toml is the same.
-  RUSTUP_TOOLCHAIN: 1.95.0
+  RUSTUP_TOOLCHAIN: 1.100.1
 
 jobs:
   check:
@@ -24,7 +24,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - uses: actions/cache@v5
         with:
           path: |

@@ -14,7 +14,7 @@ concurrency:
 
 env:
   # The release on which warnings are errors; `rust-version` in Cargo.toml is the same.
-  RUSTUP_TOOLCHAIN: 1.95.0
+  RUSTUP_TOOLCHAIN: 1.100.1
 
 jobs:
   # The README's two commands, as a newcomer runs them: unoptimised, and with the stable release.
@@ -31,7 +31,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - run: rustup toolchain install stable --profile minimal
       - run: cargo test
       - name: cargo xtask serve
@@ -79,7 +79,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --target wasm32-unknown-unknown
       - run: cargo xtask bench
 
@@ -90,7 +90,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - uses: actions/cache@v5
         with:
           path: |

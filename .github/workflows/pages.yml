@@ -13,7 +13,7 @@ permissions: {}
 
 env:
   # As in check.yml and .ci/run, so that their cache fits.
-  RUSTUP_TOOLCHAIN: 1.95.0
+  RUSTUP_TOOLCHAIN: 1.100.1
   CARGO_INCREMENTAL: 0
   CARGO_PROFILE_FULL_CODEGEN_UNITS: 1
 

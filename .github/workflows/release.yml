@@ -12,7 +12,7 @@ permissions:
 
 env:
   # `rust-version` in Cargo.toml is the same.
-  RUSTUP_TOOLCHAIN: 1.95.0
+  RUSTUP_TOOLCHAIN: 1.100.1
 
 defaults:
   run:

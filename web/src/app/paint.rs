@@ -50,7 +50,7 @@ pub(super) fn paint_elements(workspace: &Workspace, timeline_width: f64) {
         if arrangement != Arrangement::Cluster {
             for (subject, id) in Layer::Sequence.halos(pane.slot, &pane.data.frame.scene) {
                 let found = pane.diagram.drawing.subject_areas.iter().find(|(it, _)| it == subject);
-                gauges::area(&id, found.map(|(_, area)| *area).unwrap_or_default());
+                gauges::area(&id, found.map_or_default(|(_, area)| *area));
             }
         }
     }

@@ -69,7 +69,7 @@ pub(super) fn view(
 }
 
 fn explanation(workspace: &Workspace, callbacks: &Callbacks) -> Html {
-    controls::entries().map(|part| (part.explanation)(workspace, callbacks)).unwrap_or_default()
+    controls::entries().map_or_default(|part| (part.explanation)(workspace, callbacks))
 }
 
 fn pane(pane: &Pane, overlay: &Html, workspace: &Workspace, callbacks: &Callbacks) -> Html {
@@ -220,7 +220,7 @@ fn consent(pane: &Pane, workspace: &Workspace, callbacks: &Callbacks) -> Html {
     let program = pane.run.saved.program.as_ref().filter(|_| pane.run.simulation.is_held());
     let has_editor = workspace.has_editor() && program == workspace.pane().run.program();
     let code = if has_editor { Code::InEditor } else { Code::Hidden };
-    program.map(|it| consent::view::view(it, code, &callbacks.intent)).unwrap_or_default()
+    program.map_or_default(|it| consent::view::view(it, code, &callbacks.intent))
 }
 
 /// The label of a compared run, as a button that makes it active.

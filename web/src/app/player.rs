@@ -346,7 +346,7 @@ impl App {
         }
         let panes = workspace.session.runs.in_order();
         let frames: Vec<_> = panes.iter().map(|pane| pane.data.panel_frame.clone()).collect();
-        let slot = row.violation.as_ref().map(|violation| violation.slot).unwrap_or_default();
+        let slot = row.violation.as_ref().map_or_default(|violation| violation.slot);
         let edit = |_| Intent::Tool(ToolIntent::EditCaption);
         let on_edit = workspace.edited_index().map(|_| self.callbacks.intent.reform(edit));
         html! {

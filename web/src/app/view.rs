@@ -89,7 +89,7 @@ impl App {
             classes!("main", editor.map(|_| "has-workbench"), listing.map(|_| "has-listing"));
         // An `Option` would change the length of the list, and Yew would replace the picture.
         let view = |workbench: Option<&dyn Workbench>| {
-            workbench.map(|workbench| workbench.view(workspace, intent)).unwrap_or_default()
+            workbench.map_or_default(|workbench| workbench.view(workspace, intent))
         };
         let is_playground = workspace.playground().is_some();
         // A script heals its own partitions, unless it is being written.
@@ -103,9 +103,9 @@ impl App {
         let whiteboard = self.whiteboard_part();
         let additions = picture::Additions {
             overlay: html! {
-                <>{ overlay }{ whiteboard.map(|part| (part.overlay)(self)).unwrap_or_default() }</>
+                <>{ overlay }{ whiteboard.map_or_default(|part| (part.overlay)(self)) }</>
             },
-            side: whiteboard.map(|part| (part.side)(self)).unwrap_or_default(),
+            side: whiteboard.map_or_default(|part| (part.side)(self)),
         };
         let dialog = self.dialogs.open.as_ref();
         let has_strip = workspace.strips.main.is_some() && !is_playground && whiteboard.is_none();

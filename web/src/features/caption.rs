@@ -374,7 +374,7 @@ fn violation(violation: &Violation, props: &CaptionProps) -> Html {
         props.violation_intent.reform(move |_| Intent::Playback(PlaybackIntent::AfterStep(step)));
     let why = props.violation_intent.reform(move |_| Intent::Why(WhyIntent::Explain(step)));
     let close = props.intent.reform(|_| Intent::View(ViewIntent::CloseViolation));
-    let run = run.as_ref().map(|name| format!(" in {name}")).unwrap_or_default();
+    let run = run.as_ref().map_or_default(|name| format!(" in {name}"));
     html! {
         <div class={classes!("violation", is_now.then_some("is-now"))} role="alert">
             <p tabindex="0">

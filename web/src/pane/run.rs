@@ -239,8 +239,7 @@ impl Run {
 /// are left out, because the header shows them elsewhere.
 fn changed_settings(system: System, simulation: &Simulation) -> Vec<SettingForm> {
     let defaults = Simulation::open(system.system, &(system.default_run)())
-        .map(|it| it.setup().settings())
-        .unwrap_or_default();
+        .map_or_default(|it| it.setup().settings());
     let is_changed = |form: &SettingForm| {
         !matches!(form.key.as_str(), "seed" | run_format::BUG_KEY)
             && defaults.iter().any(|it| it.key == form.key && it.value != form.value)

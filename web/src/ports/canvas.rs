@@ -262,7 +262,7 @@ impl Palette {
         let css_variable = |name: &str| {
             let value = style.as_ref().and_then(|style| style.get_property_value(name).ok());
             // Interned strings reach the browser without being decoded for each message.
-            value.map(|value| intern(value.trim()).to_owned()).unwrap_or_default()
+            value.map_or_default(|value| intern(value.trim()).to_owned())
         };
         Self {
             terms: std::array::from_fn(|index| css_variable(&format!("--t{}", index + 1))),

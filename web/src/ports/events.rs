@@ -59,7 +59,7 @@ fn text_of(element: Option<Element>) -> String {
     if let Some(list) = element.dyn_ref::<HtmlSelectElement>() {
         return list.value();
     }
-    element.dyn_ref::<HtmlTextAreaElement>().map(HtmlTextAreaElement::value).unwrap_or_default()
+    element.dyn_ref::<HtmlTextAreaElement>().map_or_default(HtmlTextAreaElement::value)
 }
 
 /// The closest ancestor of the event's target that matches. `currentTarget` is of no use, because

@@ -103,7 +103,7 @@ fn mark(source: Option<&Element>) {
     for element in with_attribute(POINTED) {
         element.remove_attribute(POINTED).expect("the attribute's name is valid");
     }
-    for element in source.map(linked).unwrap_or_default() {
+    for element in source.map_or_default(linked) {
         element.set_attribute(POINTED, "").expect("the attribute's name is valid");
     }
 }

@@ -56,7 +56,7 @@ pub(crate) fn copy_deck_link(
 
 /// Copies the metrics of a comparison as tab-separated text.
 pub(crate) fn copy_metrics(runs: &OpenRuns, fx: &mut Effects) {
-    fx.push(Effect::Copy(runs.metric_table().map(|table| table.to_string()).unwrap_or_default()));
+    fx.push(Effect::Copy(runs.metric_table().map_or_default(|table| table.to_string())));
 }
 
 /// The active run's picture and caption as an SVG document.

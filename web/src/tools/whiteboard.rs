@@ -70,7 +70,7 @@ impl Whiteboard {
             return;
         }
         let board = pane.run.simulation.whiteboard();
-        self.offers = state.1.map(|node| board.offers(Some(node))).unwrap_or_default();
+        self.offers = state.1.map_or_default(|node| board.offers(Some(node)));
         self.offers.extend(board.offers(None));
         // A spare server runs, but is not in the picture.
         let shown: NodeSet =

@@ -104,7 +104,7 @@ pub(crate) fn draw(options: &Options) -> Result<(), Failure> {
             "This --format is text, which another program draws. Remove --theme and --size";
         return Err(Failure::Input(message.to_owned()));
     }
-    let svg_file = Some(out_path).filter(|_| is_picture);
+    let svg_file = is_picture.then_some(out_path);
     let extension = svg_file.and_then(|path| Path::new(path).extension());
     if let Some(other) = extension.filter(|it| !it.eq_ignore_ascii_case("svg")) {
         return Err(Failure::Input(format!(

@@ -8,7 +8,7 @@ use system_api::{Config, Fate, GivenEntry, SystemRef, Verdict};
 
 /// There are none unless the state can occur, and consists of logs.
 pub(super) fn entries(system: SystemRef, run: &SavedRun, verdict: &Verdict) -> Vec<GivenEntry> {
-    Config::read(system, run).map(|config| verdict.entries(&config)).unwrap_or_default()
+    Config::read(system, run).map_or_default(|config| verdict.entries(&config))
 }
 
 pub(super) fn to_json(entries: &[GivenEntry]) -> Value {

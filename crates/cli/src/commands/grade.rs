@@ -301,5 +301,5 @@ fn listed(names: &[impl Borrow<str>], max: usize) -> String {
 
 /// The extension of a file in lower case; empty if it has none.
 fn extension(path: &Path) -> String {
-    path.extension().map(OsStr::to_string_lossy).unwrap_or_default().to_lowercase()
+    path.extension().map_or_default(OsStr::to_string_lossy).to_lowercase()
 }

@@ -65,7 +65,7 @@ impl NodeOptions {
     /// The files that these options read, as far as they can be found.
     pub(crate) fn inputs(&self) -> Vec<OsString> {
         let Some(main) = self.main_file() else { return Vec::new() };
-        let paths = files::load(main).map(|loaded| loaded.paths).unwrap_or_default();
+        let paths = files::load(main).map_or_default(|loaded| loaded.paths);
         let paths = paths.into_iter().map(PathBuf::into_os_string);
         let problem = self.problem.clone().map(PathBuf::into_os_string);
         paths.chain(self.exercise.clone()).chain(problem).collect()
@@ -120,7 +120,7 @@ impl NodeOptions {
             run.config.retain(|other| other.key != setting.key);
             run.config.push(setting);
         }
-        let step = run.program.as_ref().map(|old| old.step.clone()).unwrap_or_default();
+        let step = run.program.as_ref().map_or_default(|old| old.step.clone());
         run = user_node::with_program(run, Program { step, ..program });
         run = self.problem()?.into_iter().fold(run, user_node::with_problem);
         run.digests.clear();
@@ -159,7 +159,7 @@ impl NodeOptions {
             (None, Some(program)) => exercise::built_in_step(&program.step),
             (None, None) => None,
         };
-        step.map(|step| step.starter).unwrap_or_default()
+        step.map_or_default(|step| step.starter)
     }
 
     /// The code in the file of `--problem`.

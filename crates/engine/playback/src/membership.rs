@@ -5,7 +5,7 @@ use sim::World;
 use system_api::Cluster;
 
 pub(crate) fn members(world: &World<Cluster>) -> NodeSet {
-    world.config().system.quorums(world).first().map(|(voters, _)| *voters).unwrap_or_default()
+    world.config().system.quorums(world).first().map_or_default(|(voters, _)| *voters)
 }
 
 /// The servers that are no members, and either are switched off or have never taken part. Only a

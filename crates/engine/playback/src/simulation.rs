@@ -81,7 +81,7 @@ impl Simulation {
             tables: Tables::default(),
             meaning: Meaning::WhatIf,
             has_spares: false,
-            added_stops: saved.suspension.as_ref().map(|it| it.kept_us.clone()).unwrap_or_default(),
+            added_stops: saved.suspension.as_ref().map_or_default(|it| it.kept_us.clone()),
         };
         simulation.set_meaning(Meaning::WhatIf);
         Ok(simulation)
@@ -605,8 +605,7 @@ impl Simulation {
             can_redo: timeline.can_redo(),
             source: program.and_then(|program| (program.current_source)(run.observed())),
             running_lines: program
-                .map(|program| (program.running_lines)(run.observed()))
-                .unwrap_or_default(),
+                .map_or_default(|program| (program.running_lines)(run.observed())),
         }
     }
 
@@ -721,7 +720,7 @@ impl Simulation {
     /// The last `count` headlines of a free run as they read after this step, oldest first.
     pub fn headlines(&self, step: u64, count: usize) -> Vec<&Headline> {
         let headlines = self.timeline.history().headlines.as_ref();
-        headlines.map(|headlines| headlines.up_to(step, count)).unwrap_or_default()
+        headlines.map_or_default(|headlines| headlines.up_to(step, count))
     }
 
     /// What has come of the user's last action in a free run, with its reason or its duration.

@@ -143,7 +143,7 @@ impl System for Cluster {
     }
 
     fn initial_disks(config: &Config) -> Vec<Disk> {
-        config.given_state().map(|given| (given.disks)(config)).unwrap_or_default()
+        config.given_state().map_or_default(|given| (given.disks)(config))
     }
 
     fn boot(config: &Config, node: NodeId, disk: &Disk, incarnation: u32) -> Node {

@@ -78,7 +78,7 @@ impl ModelCheckable for Cluster {
     }
 
     fn defaults(system: SystemRef, bug: Option<&str>) -> (SavedRun, Bounds) {
-        let presets = system.spec().model_checking.map(ModelChecking::presets).unwrap_or_default();
+        let presets = system.spec().model_checking.map_or_default(ModelChecking::presets);
         let for_bug = presets.iter().find(|preset| Some(preset.bug) == bug);
         let preset = for_bug.or(presets.first()).unwrap_or(&CheckPreset::DEFAULT);
         let timeouts = preset.timeouts.iter().map(|(name, max)| ((*name).to_owned(), *max));

@@ -130,7 +130,7 @@ impl Rounds {
         let kinds = [RoundEventKind::Accepts, RoundEventKind::Refuses, RoundEventKind::Prepares];
         let event = kinds.into_iter().find_map(|kind| self.event_of(round, kind, node));
         GridCell {
-            text: event.map(|it| it.text.clone()).unwrap_or_default(),
+            text: event.map_or_default(|it| it.text.clone()),
             tone: event.map_or(Tone::Plain, |it| it.tone),
             is_solid: event.is_some_and(|it| it.kind == RoundEventKind::Accepts),
             ..GridCell::default()

@@ -93,7 +93,7 @@ impl Links {
     fn digest_parameter<'a>(&self, runs: impl Iterator<Item = &'a SavedRun>) -> String {
         let digests: Option<String> = runs.map(|run| self.digest(run)).collect();
         let digests = digests.filter(|digests| !digests.is_empty());
-        digests.map(|digests| format!("&{KEY}={digests}")).unwrap_or_default()
+        digests.map_or_default(|digests| format!("&{KEY}={digests}"))
     }
 
     /// The last digits of a run's final digest; `None` if the run does not open, or has a program:

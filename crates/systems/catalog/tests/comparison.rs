@@ -37,7 +37,7 @@ fn translation_lists_unsupported_actions() {
     let raft = scenario("transfer");
     let Counterpart { run, omitted } = counterpart(&raft, find("pbft").unwrap()).unwrap();
     assert!(omitted.iter().any(|command| command.contains("transfer")), "{omitted:?}");
-    assert!(Sim::open(&run).0.seek(Seek::To(UNTIL_US), 1_000_000).stop != StopReason::StepLimit);
+    assert_ne!(Sim::open(&run).0.seek(Seek::To(UNTIL_US), 1_000_000).stop, StopReason::StepLimit);
 }
 
 #[test]

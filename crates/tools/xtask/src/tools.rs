@@ -44,7 +44,7 @@ pub(crate) fn trunk() -> TaskResult {
         return Ok(());
     }
     println!("Building Trunk (several minutes, once).");
-    run(command("cargo", &["install", "--locked", "trunk@0.21.14", "--root"]).arg(tools_folder()))
+    run(command("cargo", &["install", "--locked", "trunk@0.22.1", "--root"]).arg(tools_folder()))
 }
 
 /// Installs cargo-about into the project's own tools if it is missing.

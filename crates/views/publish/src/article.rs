@@ -10,7 +10,7 @@ mod terms;
 use std::cell::Cell;
 
 use catalog::decks::{self, Runs, slider::SliderRuns};
-use maud::{Markup, html};
+use maud::{Html, html};
 use run_format::deck::{Card, ConceptFigure, Content, Deck, ShownCode, Slide};
 use view_model::Pseudocode;
 
@@ -40,7 +40,7 @@ pub struct Links<'a> {
 }
 
 /// The text and the figures of a deck, without the rest of their page.
-pub fn article(deck: &Deck, links: &Links<'_>) -> Markup {
+pub fn article(deck: &Deck, links: &Links<'_>) -> Html {
     let ids = deck.ids();
     let writer = Writer { links, prose: Prose::new(deck), pictures: Cell::new(0) };
     let sections = || deck.slides.iter().zip(&ids);
@@ -79,7 +79,7 @@ pub fn article(deck: &Deck, links: &Links<'_>) -> Markup {
     }
 }
 
-fn section_link(slide: &Slide, id: &str) -> Markup {
+fn section_link(slide: &Slide, id: &str) -> Html {
     let title = decks::title(slide);
     html! { a href={ "#" (id) } { (isolated(&title, &title)) } }
 }
@@ -103,7 +103,7 @@ struct Writer<'a> {
 
 impl Writer<'_> {
     /// The picture of a card, with a link to the section that it is from.
-    fn still(&self, still: Option<Still<'_>>, deck: &Deck) -> Markup {
+    fn still(&self, still: Option<Still<'_>>, deck: &Deck) -> Html {
         let Some(mut still) = still else { return html! {} };
         let [wide, narrow] =
             [WIDE, NARROW].map(|room| still.draw((room.width, COVER_HEIGHT), room.theme));
@@ -117,12 +117,12 @@ impl Writer<'_> {
     }
 
     /// The prose of the first card says in full what its points only hint at.
-    fn opening(&self, slide: &Slide, card: &Card) -> Markup {
+    fn opening(&self, slide: &Slide, card: &Card) -> Html {
         let points = if slide.prose.is_empty() { card.points.clone() } else { Vec::new() };
         self.card(slide, &Card { points, ..card.clone() }, &html! {})
     }
 
-    fn card(&self, slide: &Slide, card: &Card, picture: &Markup) -> Markup {
+    fn card(&self, slide: &Slide, card: &Card, picture: &Html) -> Html {
         let exercise = self.links.page.filter(|_| !card.exercise.is_empty());
         // Prose takes the place of a subtitle, as it does for a run.
         let has_subtitle = !card.subtitle.is_empty() && slide.prose.is_empty();
@@ -156,7 +156,7 @@ impl Writer<'_> {
     }
 
     /// The still pictures of a card's figure, side by side.
-    fn cases(&self, figure: ConceptFigure) -> Markup {
+    fn cases(&self, figure: ConceptFigure) -> Html {
         html! {
             div.cases {
                 @for case in crate::figure::cases(figure) {
@@ -169,7 +169,7 @@ impl Writer<'_> {
         }
     }
 
-    fn run(&self, slide: &Slide, id: &str) -> Markup {
+    fn run(&self, slide: &Slide, id: &str) -> Html {
         let player = || SlidePlayer::open(slide);
         let mut rules: Vec<Pseudocode> = Vec::new();
         let draw = |player: &mut SlidePlayer| {
@@ -206,7 +206,7 @@ impl Writer<'_> {
         }
     }
 
-    fn both_widths(&self, player: &mut SlidePlayer) -> Markup {
+    fn both_widths(&self, player: &mut SlidePlayer) -> Html {
         let picture = |it: &Picture| html! { @for svg in &it.images { (self.inline(svg)) } };
         match &player.pictures(NARROW)[..] {
             [narrow] => html! {
@@ -220,14 +220,14 @@ impl Writer<'_> {
         }
     }
 
-    fn inline(&self, svg: &str) -> Markup {
+    fn inline(&self, svg: &str) -> Html {
         let number = self.pictures.replace(self.pictures.get() + 1);
         inline_svg(svg, &number.to_string())
     }
 }
 
 /// The function that a slide shows by its name.
-fn code(slide: &Slide) -> Markup {
+fn code(slide: &Slide) -> Html {
     let program = Runs::of(slide).ok().flatten().and_then(|runs| runs.first.program);
     let (Some(ShownCode::Function(name)), Some(program)) = (&slide.code, program) else {
         return html! {};
@@ -237,7 +237,7 @@ fn code(slide: &Slide) -> Markup {
     html! { pre tabindex="0" { code { @for line in lines { (line.text) "\n" } } } }
 }
 
-fn rule(rule: &Pseudocode) -> Markup {
+fn rule(rule: &Pseudocode) -> Html {
     html! {
         pre tabindex="0" {
             b { (rule.title) " (" (rule.source) ")\n" }
@@ -247,7 +247,7 @@ fn rule(rule: &Pseudocode) -> Markup {
 }
 
 /// The outcome of each value of a slide's slider.
-fn outcomes(slide: &Slide) -> Markup {
+fn outcomes(slide: &Slide) -> Html {
     let Ok(Some(slider)) = SliderRuns::of(slide) else { return html! {} };
     html! {
         dl.outcomes {

@@ -7,7 +7,7 @@ pub mod table;
 #[cfg(test)]
 mod tests;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use render::direction::{self, Direction};
 use run_format::deck::{Card, Content, Deck};
 
@@ -69,7 +69,7 @@ fn problems(card: &Card, missing: Option<Missing>) -> Vec<String> {
 }
 
 /// The table of a card as HTML, if it has one.
-pub(crate) fn table_markup(card: &Card) -> Markup {
+pub(crate) fn table_markup(card: &Card) -> Html {
     let Some((head, body)) = card.rows.split_first() else { return html! {} };
     let text = |cell: &str| isolated(cell, cell);
     html! {

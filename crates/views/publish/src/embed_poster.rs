@@ -6,7 +6,7 @@
 //! stops, and a fragment such as `#stop-2` or `#pause-2` chooses one.
 
 use catalog::decks;
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use render::svg::Theme;
 use run_format::deck::{Content, Deck, Slide};
 
@@ -33,7 +33,7 @@ pub fn of_picture(caption: &str, draw: &mut dyn FnMut((f64, f64)) -> String) -> 
 pub fn of_cover(title: &str, deck: &Deck) -> String {
     let mut cover = Still::of_deck(deck);
     of_picture(title, &mut |size| {
-        cover.as_mut().map(|cover| cover.draw(size, &Theme::LIGHT)).unwrap_or_default()
+        cover.as_mut().map_or_default(|cover| cover.draw(size, &Theme::LIGHT))
     })
 }
 
@@ -87,7 +87,7 @@ fn draw(player: &mut SlidePlayer) -> [(&'static str, Vec<Picture>); 2] {
     })
 }
 
-fn moment(id: &str, caption: &str, layouts: &[(&str, Vec<Picture>)]) -> Markup {
+fn moment(id: &str, caption: &str, layouts: &[(&str, Vec<Picture>)]) -> Html {
     html! {
         section {
             p dir=[dir(caption)] { (caption) }
@@ -102,10 +102,13 @@ fn moment(id: &str, caption: &str, layouts: &[(&str, Vec<Picture>)]) -> Markup {
     }
 }
 
-fn document(body: &Markup) -> String {
+fn document(body: &Html) -> String {
     let svg = html! {
         svg xmlns="http://www.w3.org/2000/svg" {
-            style { (PreEscaped(colours())) (PreEscaped(include_str!("../assets/poster.css"))) }
+            style {
+                (Html::from_already_escaped(colours()))
+                (Html::from_already_escaped_const(include_str!("../assets/poster.css")))
+            }
             foreignObject width="100%" height="100%" {
                 main xmlns="http://www.w3.org/1999/xhtml" { (body) }
             }

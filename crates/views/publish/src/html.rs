@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use maud::{DOCTYPE, Markup, Render, html};
+use maud::{DOCTYPE, Html, ToHtml, html};
 use render::direction::{Direction, direction};
 use render::svg::Theme;
 
@@ -43,7 +43,7 @@ impl Preview {
     }
 }
 
-pub(crate) fn preview_tags(Preview { url, image }: &Preview) -> Markup {
+pub(crate) fn preview_tags(Preview { url, image }: &Preview) -> Html {
     html! {
         @if let Some(url) = url {
             link rel="canonical" href=(url);
@@ -54,7 +54,7 @@ pub(crate) fn preview_tags(Preview { url, image }: &Preview) -> Markup {
     }
 }
 
-pub(crate) fn page(head: &Head<'_>, body: &Markup) -> String {
+pub(crate) fn page(head: &Head<'_>, body: &Html) -> String {
     let [style, script] = assets().map(|file| format!("{}{}", head.assets, file.path));
     let page = html! {
         (DOCTYPE)
@@ -65,7 +65,7 @@ pub(crate) fn page(head: &Head<'_>, body: &Markup) -> String {
                 meta name="viewport" content="width=device-width, initial-scale=1";
                 meta name="color-scheme" content="light dark";
                 meta name="referrer" content="no-referrer";
-                (maud::PreEscaped(GENERATOR))
+                (Html::from_already_escaped_const(GENERATOR))
                 title { (head.title) " · Synod" }
                 meta property="og:type" content=(head.kind);
                 meta property="og:title" content=(head.title);
@@ -91,14 +91,14 @@ pub(crate) fn dir(text: &str) -> Option<&'static str> {
 }
 
 /// A text that keeps its own direction, in a list that may have the other.
-pub(crate) fn isolated(text: &str, content: impl Render) -> Markup {
+pub(crate) fn isolated(text: &str, content: impl ToHtml) -> Html {
     html! { span dir=(direction(text).html_value()) { (content) } }
 }
 
 /// An SVG document as part of a page, in which a prefix makes its ids unique. Its painter has escaped all text.
-pub(crate) fn inline_svg(svg: &str, prefix: &str) -> Markup {
+pub(crate) fn inline_svg(svg: &str, prefix: &str) -> Html {
     let svg = svg.replace(" id=\"", &format!(" id=\"_{prefix}-"));
-    maud::PreEscaped(svg.replace("=\"url(#", &format!("=\"url(#_{prefix}-")))
+    Html::from_already_escaped(svg.replace("=\"url(#", &format!("=\"url(#_{prefix}-")))
 }
 
 /// The style sheet and the script. Their names hold a hash, so no cache pairs them with another version of a page.

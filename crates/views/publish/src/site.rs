@@ -10,7 +10,7 @@ mod tests;
 
 use catalog::decks::{BuiltIn, COURSE};
 use catalog::links::Links as Encoder;
-use maud::{Markup, html};
+use maud::{Html, html};
 use run_format::deck::{Content, Deck};
 use run_format::file;
 
@@ -214,7 +214,7 @@ fn index(decks: &[(&BuiltIn, Deck)], addresses: &Addresses) -> String {
     html::page(&head, &body)
 }
 
-fn thumbnail(name: &str, deck: &Deck) -> Markup {
+fn thumbnail(name: &str, deck: &Deck) -> Html {
     let cover = Still::of_deck(deck).map(|mut cover| cover.draw(THUMBNAIL_SIZE, &PRINT_THEME));
     html::inline_svg(&cover.unwrap_or_default(), name)
 }

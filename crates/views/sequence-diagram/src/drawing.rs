@@ -223,7 +223,7 @@ pub fn svg(drawing: &Drawing, theme: &Theme, title: &str) -> String {
             Item::Box { area, radius, fill: inside, edge } => {
                 let [x, y, width, height, radius] =
                     [area.x, area.y, area.width, area.height, *radius].map(number);
-                let (inside, edge) = (fill(inside), edge.as_ref().map(stroke).unwrap_or_default());
+                let (inside, edge) = (fill(inside), edge.as_ref().map_or_default(stroke));
                 writeln!(
                     body,
                     "<rect x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"{radius}\" {inside} {edge}/>"

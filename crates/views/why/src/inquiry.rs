@@ -177,7 +177,7 @@ impl Inquiry {
         let causes = self.test().and_then(CauseTest::causes);
         let tested = causes.as_ref().and_then(Causes::step_numbers);
         let decisions = self.test().into_iter().flat_map(CauseTest::decisions).collect();
-        let failed_attempts = self.test().map(CauseTest::failed_attempts).unwrap_or_default();
+        let failed_attempts = self.test().map_or_default(CauseTest::failed_attempts);
         let story =
             Story { diagram, tested: tested.as_deref(), decisions, failed_attempts, simulation };
         let mut explanation = match subject {

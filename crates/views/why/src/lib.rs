@@ -57,7 +57,7 @@ pub struct Explanation {
 /// The explanation starts from those, and lists no others. Without them, it guesses.
 pub fn why(diagram: &Diagram, step: u64, tested: Option<&[u64]>) -> Explanation {
     let event = History(diagram).last_event(step);
-    event.map(|it| of_event(diagram, it, tested)).unwrap_or_default()
+    event.map_or_default(|it| of_event(diagram, it, tested))
 }
 
 /// Explains one step of the diagram.
@@ -92,7 +92,7 @@ fn of_event<'a>(
         Some(violation) => reasons.extend(last.replace(violation)),
         None => reasons.extend(Reason::quorum(diagram, event, &history.quorum(event))),
     }
-    let title = last.as_ref().map(|it| it.text.clone()).unwrap_or_default();
+    let title = last.as_ref().map_or_default(|it| it.text.clone());
     let when = format!("At {}", format_duration(event.at_us));
     let at_us = Some(event.at_us);
     Explanation { title, when, at_us, reasons, event: last, steps }

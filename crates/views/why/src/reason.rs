@@ -131,7 +131,7 @@ impl<'a> StepPart<'a> {
 
     /// Whether it names only one node, to which its step sends something other than a direct reply.
     pub(super) fn tells_third_party(self) -> bool {
-        let named = self.note().map(|note| note.text.nodes()).unwrap_or_default();
+        let named = self.note().map_or_default(|note| note.text.nodes());
         let sender = self.record.delivered().map(|message| message.from);
         let mut receivers = self.record.sends.iter().map(|message| message.to);
         named.count() == 1 && receivers.any(|to| named.contains(NodeId(to)) && Some(to) != sender)

@@ -427,10 +427,7 @@ impl Story<'_> {
                 return Explanation::default();
             }
             _ if is_open => why(self.diagram, last, self.tested),
-            _ => history
-                .get(last)
-                .map(|it| of_event(self.diagram, it, self.tested))
-                .unwrap_or_default(),
+            _ => history.get(last).map_or_default(|it| of_event(self.diagram, it, self.tested)),
         };
         let is_of_clients = matches!(
             period.topic(),

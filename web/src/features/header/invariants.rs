@@ -44,7 +44,7 @@ fn invariants(frame: &Frame, intent: &Callback<Intent>) -> Html {
     let invariants = &frame.invariants;
     let in_state = |state: InvariantState| invariants.iter().filter(move |it| it.state == state);
     let sorted = in_state(InvariantState::Violated).chain(in_state(InvariantState::Holds));
-    let mut shared = invariants.first().map(|first| first.assumptions.clone()).unwrap_or_default();
+    let mut shared = invariants.first().map_or_default(|first| first.assumptions.clone());
     shared.retain(|assumption| invariants.iter().all(|it| it.assumptions.contains(assumption)));
     html! {
         <section class="invariants" aria-label="Invariants">

@@ -62,7 +62,7 @@ pub(crate) struct Verdict {
 
 impl Verdict {
     pub(crate) fn announcement(&self) -> String {
-        let hint = self.hint.as_ref().map(|hint| format!(" Hint: {hint}")).unwrap_or_default();
+        let hint = self.hint.as_ref().map_or_default(|hint| format!(" Hint: {hint}"));
         format!("{} {}{hint}", self.kind.appearance().1, self.reason)
     }
 

@@ -118,7 +118,7 @@ pub(crate) fn Sequence(props: &SequenceProps) -> Html {
             </div>
             <div class="sequence-tools">
                 <p class="sequence-picked" role="status">
-                    { props.selected.as_ref().map(|(text, _)| text.clone()).unwrap_or_default() }
+                    { props.selected.as_ref().map_or_default(|(text, _)| text.clone()) }
                 </p>
                 if matches!(props.selected, Some((_, true))) {
                     { button(

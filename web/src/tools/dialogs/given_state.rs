@@ -170,7 +170,7 @@ fn Form(FormProps { run, names, takes_moves, text, notice, intent }: &FormProps)
 
 fn start_on_whiteboard(preview: Option<&Preview>, intent: &Callback<Intent>) -> Html {
     let disabled = preview.is_none();
-    let rows = preview.map(|preview| preview.rows.clone()).unwrap_or_default();
+    let rows = preview.map_or_default(|preview| preview.rows.clone());
     let onclick = intent.reform(move |_| Intent::Tool(ToolIntent::StartOnWhiteboard(rows.clone())));
     html! {
         <button type="button" id="given-whiteboard" class="button" {disabled} {onclick}>

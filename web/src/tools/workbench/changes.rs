@@ -78,9 +78,9 @@ pub(super) fn between(earlier: &str, starter: &str, own: &str) -> Vec<Change> {
             new: new.clone(),
             preceding: news[..index].iter().map(|other| other.name.clone()).collect(),
             follows_blank_line: starter[..new.range.start].ends_with("\n\n"),
-            needed: old.map(|old| needed_names(old, new, &news)).unwrap_or_default(),
+            needed: old.map_or_default(|old| needed_names(old, new, &news)),
             is_conflict: false,
-            lines: difference(&old.map(Declaration::text).unwrap_or_default(), &new.text()),
+            lines: difference(&old.map_or_default(Declaration::text), &new.text()),
         };
         change.is_conflict = change.standing(&owns) == Standing::Edited;
         changes.push(change);

@@ -145,7 +145,7 @@ impl Draft {
 
     /// Stores other code as the draft, and keeps this one among the others.
     pub(super) fn replace(&mut self, files: &[SourceFile], store: &impl Store) {
-        let previous = self.files.as_deref().map(encode).unwrap_or_default();
+        let previous = self.files.as_deref().map_or_default(encode);
         self.shared.replace(store, &previous, &encode(files));
         self.set(files, store);
     }

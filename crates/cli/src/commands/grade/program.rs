@@ -171,7 +171,7 @@ impl<'a> Search<'a> {
 
     /// The other files of the program with this main file.
     fn required_by(&self, main: &str) -> Vec<PathBuf> {
-        self.read(main).map(|mut loaded| loaded.paths.split_off(1)).unwrap_or_default()
+        self.read(main).map_or_default(|mut loaded| loaded.paths.split_off(1))
     }
 
     fn choose(&self, programs: &[&'a str]) -> Result<&'a str, String> {

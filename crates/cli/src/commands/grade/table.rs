@@ -67,7 +67,7 @@ fn details_of(grade: &Grade<'_>) -> [String; 8] {
     files.dedup();
     [
         failed.join("; "),
-        first.map(|(_, failure, _)| step + &describe(failure)).unwrap_or_default(),
+        first.map_or_default(|(_, failure, _)| step + &describe(failure)),
         grade.no_verdict_reason().unwrap_or_default().to_owned(),
         files.join("; "),
         replay.and_then(|replay| shown(replay.file.as_ref())).unwrap_or_default(),

@@ -17,7 +17,7 @@ const SCRIPT: &str = include_str!("../../../../../web/shell/watch.js");
 
 /// A feed of this run, with the code that its main file has at the time of each request.
 pub(crate) fn feed(main: PathBuf, run: SavedRun) -> Feed {
-    let step = run.program.as_ref().map(|program| program.step.clone()).unwrap_or_default();
+    let step = run.program.as_ref().map_or_default(|program| program.step.clone());
     let last_error = Mutex::new(None);
     let read = move || {
         let loaded = files::load(&main);

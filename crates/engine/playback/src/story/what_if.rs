@@ -171,7 +171,7 @@ impl Consequences {
             Some(ControlFlow::Continue(planner)) => self.planner = Some(Box::new(planner)),
             Some(ControlFlow::Break(plan)) => {
                 self.subject.as_mut().expect("a planner has a subject").has_failed = plan.is_none();
-                self.stops = plan.as_ref().map(Stops::of_plan).unwrap_or_default();
+                self.stops = plan.as_ref().map_or_default(Stops::of_plan);
                 if let Some(Plan { outcome, is_reached, ending, scripted_stops }) = plan {
                     self.outcome = is_reached.then(|| Rc::new(outcome));
                     self.ending = Some(Box::new(ending));

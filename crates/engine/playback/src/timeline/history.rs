@@ -130,7 +130,7 @@ impl History {
     fn record_epoch(&mut self, run: &Run<Cluster>) {
         let world = run.world();
         let epoch = world.config().system.epoch(world);
-        let (number, label) = epoch.map(|it| (it.number, it.to_string())).unwrap_or_default();
+        let (number, label) = epoch.map_or_default(|it| (it.number, it.to_string()));
         if self.epochs.last().is_none_or(|epoch| epoch.number != number) {
             let start = Moment { step: world.steps(), at: world.now() };
             self.epochs.push(Epoch { start, number, label });

@@ -58,8 +58,8 @@ fn line(world: &World<Cluster>, logged: &LoggedEvent<'_>) -> Option<EventLogLine
     (weight != Weight::Silent).then(|| EventLogLine {
         at_us: logged.at.0,
         step: logged.step,
-        node: node.map(|node| world.name(node)).unwrap_or_default(),
-        display_name: node.map(|node| world.display_name(node)).unwrap_or_default(),
+        node: node.map_or_default(|node| world.name(node)),
+        display_name: node.map_or_default(|node| world.display_name(node)),
         text,
         rule,
         is_key_event: weight == Weight::KeyEvent,

@@ -386,7 +386,7 @@ fn read_slider(slide: &Fields<'_>) -> Result<Option<Slider>, FileError> {
 
 /// One line of text; empty if the field is absent.
 fn read_line(fields: &Fields<'_>, name: &'static str, max: usize) -> Result<String, FileError> {
-    let text = fields.string(name)?.map(clean_text).unwrap_or_default();
+    let text = fields.string(name)?.map_or_default(clean_text);
     check_limit(fields, name, text.chars().count(), (max, "characters"))?;
     Ok(text)
 }

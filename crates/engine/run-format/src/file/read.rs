@@ -148,10 +148,10 @@ fn read_run(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, FileE
     root.deny_unknown(names)?;
     let system = root.string("system")?.ok_or_else(|| root.missing("system"))?;
     let mut run = SavedRun::new(&collapse_spaces(system).replace(' ', "-"));
-    run.title = root.string("title")?.map(clean_text).unwrap_or_default();
-    run.about = root.string("about")?.map(clean_text).unwrap_or_default();
+    run.title = root.string("title")?.map_or_default(clean_text);
+    run.about = root.string("about")?.map_or_default(clean_text);
     run.questions = root.strings("questions")?.into_iter().map(clean_text).collect();
-    run.source = root.string("source")?.map(clean_text).unwrap_or_default();
+    run.source = root.string("source")?.map_or_default(clean_text);
     run.expect = read_expect(root)?;
     run.presentation = read_presentation(root)?;
     run.names = read_display_names(root)?;
@@ -299,7 +299,7 @@ fn read_program(program: &Fields<'_>) -> Result<Program, FileError> {
     }
     Ok(Program {
         files,
-        step: program.string("step")?.map(clean_text).unwrap_or_default(),
+        step: program.string("step")?.map_or_default(clean_text),
         problem: program.string("problem")?.map(str::to_owned),
     })
 }
@@ -342,10 +342,10 @@ fn read_action(action: &Fields<'_>, extra: &[&'static str]) -> Result<Action, Fi
     };
     Ok(Action {
         trigger,
-        statement: action.string("do")?.map(crate::normalize::one_line).unwrap_or_default(),
-        caption: action.string("say")?.map(clean_text).unwrap_or_default(),
+        statement: action.string("do")?.map_or_default(crate::normalize::one_line),
+        caption: action.string("say")?.map_or_default(clean_text),
         scripted_stop: action.boolean("pause")?.unwrap_or(false),
-        question: action.string("ask")?.map(clean_text).unwrap_or_default(),
+        question: action.string("ask")?.map_or_default(clean_text),
         solution: read_solution(action)?,
         presentation: read_presentation(action)?,
         authorship: read_authorship(action)?,
@@ -371,7 +371,7 @@ fn read_solution(action: &Fields<'_>) -> Result<Solution, FileError> {
     let mut hints = list("hints", clean_text)?;
     hints.extend(action.string("hint")?.map(clean_text).filter(|hint| !hint.is_empty()));
     Ok(Solution {
-        answer: action.string("answer")?.map(clean_text).unwrap_or_default(),
+        answer: action.string("answer")?.map_or_default(clean_text),
         correct: action.has("correct").then(|| read_correct(action, &choices)).transpose()?,
         hints,
         commands: list("solution", collapse_spaces)?,

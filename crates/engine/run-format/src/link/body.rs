@@ -54,7 +54,7 @@ pub(super) fn to_bytes(run: &SavedRun) -> (Version, Vec<u8>) {
 }
 
 fn serialize(section: &impl Serialize) -> Vec<u8> {
-    postcard::to_allocvec(section).expect("a Vec takes any bytes, and every sequence has a length")
+    postcard::to_vec(section).expect("a Vec takes any bytes, and every sequence has a length")
 }
 
 /// Deserialises a section, and removes it from `bytes`.

@@ -183,7 +183,7 @@ fn own_moves(world: &World<Cluster>, node: NodeId) -> Vec<(String, String)> {
         .roster
         .clients()
         .find(|client| world.process(*client).is_some() && !is_busy(world, *client));
-    let client = free.or(clients.next()).map(|client| world.name(client)).unwrap_or_default();
+    let client = free.or(clients.next()).map_or_default(|client| world.name(client));
     let candidate = |button: &Button| {
         let first = button.first.filter(|first| Some(first.nodes) == prefix)?;
         let command =

@@ -339,7 +339,7 @@ fn send_log(
     board.prepare_delivery(&ids)?;
     board.settle()?;
     let noun = board.spec.phases[phase].noun;
-    let limit = board.up_to.map(|index| format!(" up to entry {index}")).unwrap_or_default();
+    let limit = board.up_to.map_or_default(|index| format!(" up to entry {index}"));
     Ok(sentence!(board.world, "{} sends {noun}{limit}", leader))
 }
 

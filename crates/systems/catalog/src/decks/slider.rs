@@ -178,7 +178,7 @@ pub fn remove_sentences(run: &mut SavedRun) {
 /// The settings for which a slide can have a slider.
 pub fn settings(slide: &Slide) -> Vec<SettingForm> {
     let first = Runs::of(slide).ok().flatten().and_then(|runs| crate::open(&runs.first).ok());
-    first.map(|sim| sim.setup().settings()).unwrap_or_default()
+    first.map_or_default(|sim| sim.setup().settings())
 }
 
 /// A slider with valid values around the run's own. The error is a message for the user.

@@ -15,7 +15,7 @@ pub fn hooks(run: &SavedRun) -> Option<&'static GivenState> {
 pub fn rows(run: &SavedRun) -> Vec<&str> {
     let Some(given) = hooks(run) else { return Vec::new() };
     let setting = run.config.iter().find(|setting| setting.key == given.key());
-    setting.map(|setting| stored_rows(&setting.value)).unwrap_or_default()
+    setting.map_or_default(|setting| stored_rows(&setting.value))
 }
 
 /// Replaces the given state and the size by these rows. Without any, it removes the state. The

@@ -56,7 +56,7 @@ fn has(world: &World<Cluster>, node: NodeId, copies: &Copies) -> bool {
         }
         "paxos" => {
             let accepted = disk.get::<paxos::Disk>().acceptor.accepted();
-            accepted.map(|proposal| proposal.value.to_string()).unwrap_or_default() == copies.value
+            accepted.map_or_default(|proposal| proposal.value.to_string()) == copies.value
         }
         "multipaxos" => world.process(node).is_some_and(|process| {
             let state = process.get::<multipaxos::Node>().server().unwrap().replica().state();

@@ -210,7 +210,7 @@ fn latency_us(run: &Replayed) -> Option<u64> {
     let is_served = |part: &&Interval| part.value == LaneValue::Served && 0 < part.requests.timed;
     let whole = all.iter().rfind(is_served)?;
     let part = earlier.iter().filter(is_served).find(|part| part.step == whole.step);
-    let part = part.map(|part| part.requests).unwrap_or_default();
+    let part = part.map_or_default(|part| part.requests);
     (whole.requests.latency_sum_us - part.latency_sum_us)
         .checked_div((whole.requests.timed - part.timed).into())
 }

@@ -57,7 +57,7 @@ pub(crate) trait Nodes {
         if let Some(Node::Storage(_, storage)) = self.node(id) {
             *storage
         } else {
-            self.host_of(id).disk.content::<Disk>().map(|disk| disk.storage).unwrap_or_default()
+            self.host_of(id).disk.content::<Disk>().map_or_default(|disk| disk.storage)
         }
     }
 

@@ -29,8 +29,9 @@ pub struct Snapshot {
     history_size: usize,
 }
 
-fn append(bytes: Vec<u8>, value: impl Serialize) -> Vec<u8> {
-    postcard::to_extend(&value, bytes).expect("lists of known length can be encoded")
+fn append(mut bytes: Vec<u8>, value: impl Serialize) -> Vec<u8> {
+    postcard::to_extend(&value, &mut bytes).expect("lists of known length can be encoded");
+    bytes
 }
 
 impl Snapshot {
@@ -38,8 +39,7 @@ impl Snapshot {
     pub fn new(store: &Store, previous: Option<&Self>) -> Self {
         let (mut history, previous_size, previous_revision) = previous
             .filter(|it| it.store.compacted == store.compacted)
-            .map(|it| (it.history.clone(), it.history_size, it.store.revision))
-            .unwrap_or_default();
+            .map_or_default(|it| (it.history.clone(), it.history_size, it.store.revision));
         let chunk = store.history.range(previous_revision + 1..).fold(Vec::new(), append);
         let history_size = previous_size + chunk.len();
         if !chunk.is_empty() {

@@ -133,7 +133,7 @@ impl Cache {
         self.make_room(config);
         self.next_number = self.next_number.wrapping_add(1);
         let number = self.next_number;
-        for earlier in previous.map(History::inputs).unwrap_or_default() {
+        for earlier in previous.map_or_default(History::inputs) {
             match call(&earlier.request(number, config.servers)) {
                 Response::Done(_) => {}
                 // Only a backstop fails where the code has passed before. The effects are old.

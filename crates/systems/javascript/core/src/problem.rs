@@ -205,7 +205,7 @@ impl Judge {
 
     /// The title of each lane, with its value: null, or an object with `text` and `health`.
     pub fn lanes(&self) -> Vec<(String, Json)> {
-        self.report.json("lanes").map(Json::fields).unwrap_or_default()
+        self.report.json("lanes").map_or_default(Json::fields)
     }
 
     /// What it says has become of the run, as a clause.

@@ -135,7 +135,7 @@ impl Inspector<'_> {
     }
 
     fn converted(&mut self, value: &JsValue) -> String {
-        value.to_string(self.context).map(|text| text.to_std_string_lossy()).unwrap_or_default()
+        value.to_string(self.context).map_or_default(|text| text.to_std_string_lossy())
     }
 
     fn object(&mut self, object: &JsObject) -> String {
@@ -344,7 +344,7 @@ fn function_heading(function: &JsObject) -> String {
             == Some(false);
     if is_class {
         let parent = function.prototype().as_ref().and_then(name);
-        let parent = parent.map(|name| format!(" extends {name}")).unwrap_or_default();
+        let parent = parent.map_or_default(|name| format!(" extends {name}"));
         return format!("[class {}{parent}]", name(function).as_deref().unwrap_or("(anonymous)"));
     }
     let kind = class_name(function).unwrap_or_else(|| "Function".to_owned());

@@ -93,7 +93,7 @@ pub(crate) fn failure(response: &Response) -> String {
 }
 
 fn failure_line(Failure { kind, message, location }: &Failure) -> String {
-    let place = location.as_ref().map(|it| format!(" {}:{}", it.file, it.line)).unwrap_or_default();
+    let place = location.as_ref().map_or_default(|it| format!(" {}:{}", it.file, it.line));
     format!("{kind:?}{place}: {message}")
 }
 

@@ -24,7 +24,7 @@ pub struct Member {
 pub fn node_members(path: &[&str]) -> Vec<Member> {
     path.iter().fold(members("SynodNode"), |all, name| {
         let property = all.iter().find(|member| member.name == *name);
-        property.and_then(|it| it.signature.strip_prefix(": ")).map(members).unwrap_or_default()
+        property.and_then(|it| it.signature.strip_prefix(": ")).map_or_default(members)
     })
 }
 

@@ -91,7 +91,7 @@ impl Presentation for UserNode {
     }
 
     fn sets(&self, _: &World<Cluster>, observed: &Observed) -> Vec<ActorSet> {
-        Observations::of(observed).map(|seen| seen.sets.all()).unwrap_or_default()
+        Observations::of(observed).map_or_default(|seen| seen.sets.all())
     }
 
     fn console_output(

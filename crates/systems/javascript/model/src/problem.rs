@@ -90,7 +90,7 @@ impl ProblemWatch {
             self.judge = Judge::start(config);
             self.reports.resize(config.servers.into(), Report::default());
         }
-        let healthy = |period: Option<Healthy>| period.map(|it| it.servers).unwrap_or_default();
+        let healthy = |period: Option<Healthy>| period.map_or_default(|it| it.servers);
         let before =
             healthy(std::mem::replace(&mut self.period, self.health.observe(world, events)));
         let tells_messages = self.judge().is_some_and(Judge::has_observer);
@@ -162,7 +162,7 @@ impl ProblemWatch {
 
     /// The values of the problem's lanes.
     pub(crate) fn lanes(&self, world: &World<Cluster>) -> Vec<Reading> {
-        let lanes = self.judge().map(Judge::lanes).unwrap_or_default();
+        let lanes = self.judge().map_or_default(Judge::lanes);
         let reading = |(index, (title, value)): (u8, (String, Json))| {
             let topic = Topic::Custom(index, printable(&title, CLAUSE_MAX).into());
             (topic, lane_value(world.config(), &value).unwrap_or(LaneValue::Idle))

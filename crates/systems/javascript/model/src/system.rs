@@ -55,7 +55,7 @@ const PROGRAM: ProgramHooks = ProgramHooks {
     step_source: |events| Subject::of_step(events)?.source(),
     current_source: |observed| Observations::of(observed)?.source(),
     running_lines: |observed| {
-        Observations::of(observed).map(Observations::running_lines).unwrap_or_default()
+        Observations::of(observed).map_or_default(Observations::running_lines)
     },
     key_note: |config, node, note| {
         let Note::Server(note) = note.get() else { return None };
@@ -140,7 +140,7 @@ impl Description for UserNode {
         _: &Events,
         _: &mut AnyState,
     ) -> Vec<Reading> {
-        Observations::of(observed).map(|it| it.problem.lanes(world)).unwrap_or_default()
+        Observations::of(observed).map_or_default(|it| it.problem.lanes(world))
     }
 
     fn condition(&self, config: &Config, text: &str) -> Option<Result<Predicate, String>> {

@@ -254,7 +254,7 @@ impl Presentation for Paxos {
 
     /// One shaded area around the acceptors of two chosen values would pass for a single quorum.
     fn sets(&self, world: &World<Cluster>, observed: &Observed) -> Vec<ActorSet> {
-        let rivals = observed.custom.get().map(History::rival_quorums).unwrap_or_default();
+        let rivals = observed.custom.get().map_or_default(History::rival_quorums);
         // In this order the styles resemble the colours of the first values.
         let sets = rivals.into_iter().zip([1, 0, 2]).map(|((value, acceptors), style)| ActorSet {
             name: format!("{value} is chosen by"),

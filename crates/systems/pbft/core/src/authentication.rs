@@ -78,7 +78,7 @@ impl Encode for Digest {
 }
 
 fn to_words(bytes: &[u8]) -> impl Iterator<Item = u64> {
-    bytes.chunks_exact(8).map(|it| u64::from_le_bytes(it.try_into().expect("a chunk has 8 bytes")))
+    bytes.as_chunks::<8>().0.iter().map(|it| u64::from_le_bytes(*it))
 }
 
 struct HashSink(Sha256);

@@ -83,9 +83,7 @@ fn server_note(note: &ServerNote) -> (&'static str, Data) {
         ServerNote::Waited(client, replicas) => {
             ("waited", data! { client: *client, replicas: *replicas })
         }
-        ServerNote::Replicated(entry) => {
-            ("replicated", entry.as_ref().map(key).unwrap_or_default())
-        }
+        ServerNote::Replicated(entry) => ("replicated", entry.as_ref().map_or_default(key)),
         ServerNote::RoleChanged(None) => ("promoted", Data::new()),
         ServerNote::RoleChanged(master) => ("following", data! { master: *master }),
         ServerNote::Resynced { master, discarded } => {

@@ -68,7 +68,7 @@ fn rewrite(config: &Config, line: PastedLine<'_>) -> Result<String, String> {
         }
     };
     let node = node.or_else(|| (name == "sentinel").then(|| "sen1".to_owned()));
-    let option = node.map(|node| format!("-h {} ", Bytes::from(node))).unwrap_or_default();
+    let option = node.map_or_default(|node| format!("-h {} ", Bytes::from(node)));
     Ok(option + &join_line(&with_master_name(&name, args)?))
 }
 

@@ -249,7 +249,7 @@ impl Caller {
 }
 
 fn passing(list: Option<&CachedList>) -> NodeSet {
-    list.map(|list| list.listing.passing()).unwrap_or_default()
+    list.map_or_default(|list| list.listing.passing())
 }
 
 fn set_periodic_timer(timer: Timer, interval: Option<Micros>, out: &mut impl Effects<Node>) {

@@ -131,8 +131,8 @@ pub(crate) fn instances(world: &World<Cluster>) -> TablePanel {
         let texts = vec![
             config.service_name(config.service_of(id)).to_string(),
             config.address(id),
-            instance.map(|it| it.registration().metadata.to_string()).unwrap_or_default(),
-            instance.map(|it| it.requests().to_string()).unwrap_or_default(),
+            instance.map_or_default(|it| it.registration().metadata.to_string()),
+            instance.map_or_default(|it| it.requests().to_string()),
         ];
         (id.0, texts)
     };

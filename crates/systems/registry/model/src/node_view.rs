@@ -145,7 +145,7 @@ pub(crate) fn active_targets(caller: &Caller) -> NodeSet {
 /// The list of a caller, with a slot for every instance of its service.
 fn cached_list(world: &World<Cluster>, id: NodeId) -> Vec<Option<DirectoryEntry>> {
     let (config, caller) = (world.registry(), world.caller(id));
-    let active_targets = caller.map(active_targets).unwrap_or_default();
+    let active_targets = caller.map_or_default(active_targets);
     let cached = caller.and_then(|it| Some(it.cached()?.listing.passing().union(it.targets())));
     let entry = |instance| {
         let is_used = active_targets.contains(instance);

@@ -43,7 +43,7 @@ pub(crate) trait Nodes {
 
     /// The table of a registry node.
     fn rows(&self, id: NodeId) -> Vec<Row> {
-        self.node(id).map(Node::rows).unwrap_or_default()
+        self.node(id).map_or_default(Node::rows)
     }
 
     /// The age of a timestamp from this node's clock, in microseconds.

@@ -103,7 +103,7 @@ fn server_fields(world: &World<Cluster>, server: &Server) -> Fields {
 }
 
 fn caller_fields(world: &World<Cluster>, caller: &Caller) -> Fields {
-    let listed = caller.cached().map(|list| list.listing.passing()).unwrap_or_default();
+    let listed = caller.cached().map_or_default(|list| list.listing.passing());
     let sets = [
         ("lists", listed),
         ("uses", caller.targets()),

@@ -368,7 +368,7 @@ impl Presentation for Registry {
         observed: &Observed,
         _: &Events,
     ) -> Vec<ConsoleOutput> {
-        observed.custom.get::<History>().map(|it| it.consoles.latest.clone()).unwrap_or_default()
+        observed.custom.get::<History>().map_or_default(|it| it.consoles.latest.clone())
     }
 
     fn panels(&self, world: &World<Cluster>, observed: &Observed, _: Window) -> Vec<Panel> {

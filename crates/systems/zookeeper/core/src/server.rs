@@ -185,7 +185,7 @@ impl Server {
     }
 
     fn restore(&mut self, snapshot: Option<&zab::Snapshot<Rc<Tree>>>) {
-        self.tree = snapshot.map(|snapshot| (*snapshot.state).clone()).unwrap_or_default();
+        self.tree = snapshot.map_or_default(|snapshot| (*snapshot.state).clone());
         self.applied = snapshot.map_or(Zxid(0), |snapshot| snapshot.zxid);
         self.since_snapshot = 0;
     }

@@ -29,7 +29,7 @@ pub(crate) fn entries(
 ) -> Vec<Entry> {
     let mut translated = Vec::new();
     for (index, entry) in (previous + 1..).zip(entries) {
-        let data = entry.op.as_ref().map(data).unwrap_or_default();
+        let data = entry.op.as_ref().map_or_default(data);
         translated.push(Entry { index, term: entry.term.0, data: data.into(), ..Entry::default() });
     }
     translated

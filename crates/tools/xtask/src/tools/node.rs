@@ -8,12 +8,10 @@ use crate::shell::{
     Failure, TaskResult, capture, command, failure, read, root, run, tools_folder, write,
 };
 
-/// The oldest Node that the pinned packages run on.
-const NODE_MAJOR_MIN: u32 = 20;
-/// The oldest Node with WebSocket enabled by default, which the Firefox driver needs.
-const NODE_MAJOR_WITH_SOCKETS: u32 = 22;
+/// The oldest Node that the checks run on.
+const NODE_MAJOR_MIN: u32 = 26;
 /// The version that is installed from npm into `.tools/` if the system's Node is too old.
-const NODE: &str = "22.23.3";
+const NODE: &str = "26.15.1";
 
 /// Installs `e2e/node_modules` from `e2e/package-lock.json`, unless it is up to date.
 pub(crate) fn npm_tools() -> TaskResult {
@@ -33,9 +31,6 @@ pub(crate) fn npm_tools() -> TaskResult {
 /// A Node command for a script that drives browsers, with their executables in the environment.
 pub(crate) fn node_with_browsers(script: &str) -> TaskResult<Command> {
     let mut node = command("node", &[]);
-    if node_major() < NODE_MAJOR_WITH_SOCKETS {
-        node.arg("--experimental-websocket");
-    }
     node.arg(script).env("SYNOD_FIREFOX", firefox().unwrap_or_default());
     if let Some(browser) = browser()? {
         node.env(BROWSER_VARIABLE, browser);

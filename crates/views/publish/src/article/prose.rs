@@ -5,7 +5,7 @@
 use std::cell::RefCell;
 
 use catalog::decks::Runs;
-use maud::{Markup, html};
+use maud::{Html, html};
 use run_format::deck::Deck;
 
 use super::terms::Terms;
@@ -25,7 +25,7 @@ impl Prose {
     }
 
     /// A text in which an empty line separates paragraphs.
-    pub(super) fn paragraphs(&self, text: &str) -> Markup {
+    pub(super) fn paragraphs(&self, text: &str) -> Html {
         html! {
             @for paragraph in text.split("\n\n").filter(|paragraph| !paragraph.trim().is_empty()) {
                 p dir=[dir(paragraph)] { (with_links(paragraph, |text| self.with_terms(text))) }
@@ -34,7 +34,7 @@ impl Prose {
     }
 
     /// The points of a card.
-    pub(super) fn points(&self, points: &[String]) -> Markup {
+    pub(super) fn points(&self, points: &[String]) -> Html {
         html! {
             @if !points.is_empty() {
                 ul dir=[dir(&points.join(" "))] {
@@ -45,7 +45,7 @@ impl Prose {
     }
 
     /// The definitions of all terms that have been marked.
-    pub(super) fn definitions(&self) -> Markup {
+    pub(super) fn definitions(&self) -> Html {
         html! {
             @for (index, entry) in self.terms.borrow().used().iter().enumerate() {
                 p.definition id=(definition_id(index)) popover="auto" { b { (entry.term) "." } " " (entry.definition) }
@@ -53,7 +53,7 @@ impl Prose {
         }
     }
 
-    fn point(&self, point: &str) -> Markup {
+    fn point(&self, point: &str) -> Html {
         // A point with an address is a source, whose title introduces no term.
         if point.contains("://") {
             with_links(point, |text| html! { (text) })
@@ -62,7 +62,7 @@ impl Prose {
         }
     }
 
-    fn with_terms(&self, text: &str) -> Markup {
+    fn with_terms(&self, text: &str) -> Html {
         // A sum such as “2f + 1” stays on one line.
         let text = &text.replace(" + ", "\u{a0}+\u{a0}");
         let mut terms = self.terms.borrow_mut();
@@ -82,7 +82,7 @@ impl Prose {
 }
 
 /// A text with its addresses as links. `write_text` writes what is between them.
-fn with_links(text: &str, write_text: impl Fn(&str) -> Markup) -> Markup {
+fn with_links(text: &str, write_text: impl Fn(&str) -> Html) -> Html {
     html! {
         @for piece in web_links::split(text) {
             @match piece {

@@ -4,7 +4,7 @@
 //! script. For a reader who only scrolls, a still of its last stop follows it. The stops in between
 //! are not listed, because their captions need their pictures, and the still would answer a question.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use playback::spotlight::highlighted_names;
 use render::svg::Theme;
 use run_format::Solution;
@@ -18,7 +18,7 @@ pub const DOTS_MAX: usize = 8;
 
 /// What was drawn at a stop.
 pub(super) struct Drawn {
-    pub(super) pictures: Markup,
+    pub(super) pictures: Html,
     pub(super) scene: Scene,
 }
 
@@ -32,7 +32,7 @@ pub(super) struct LiveLink<'a> {
 }
 
 /// The figure of the slide with this id, how it ends, and the answers that it cannot give itself.
-pub(super) fn figure(stops: &[Stop], slide_id: &str, live: Option<&LiveLink<'_>>) -> Markup {
+pub(super) fn figure(stops: &[Stop], slide_id: &str, live: Option<&LiveLink<'_>>) -> Html {
     if stops.is_empty() {
         return html! {};
     }
@@ -50,7 +50,7 @@ const fn is_question(stop: &Stop) -> bool {
 }
 
 /// The figure of a run without stops.
-pub(super) fn still(pictures: &Markup, live: Option<&LiveLink<'_>>) -> Markup {
+pub(super) fn still(pictures: &Html, live: Option<&LiveLink<'_>>) -> Html {
     html! { figure.stops { div.stop { div.picture { (pictures) } } (run_link(live, 0)) } }
 }
 
@@ -60,7 +60,7 @@ struct SteppedFigure<'a> {
 }
 
 impl SteppedFigure<'_> {
-    fn write(&self, live: Option<&LiveLink<'_>>) -> Markup {
+    fn write(&self, live: Option<&LiveLink<'_>>) -> Html {
         let first = &self.stops[0];
         html! {
             figure.stops {
@@ -99,7 +99,7 @@ impl SteppedFigure<'_> {
         answer.unwrap_or("The run has come this far.").to_owned()
     }
 
-    fn choices(&self, stop: &Stop) -> Markup {
+    fn choices(&self, stop: &Stop) -> Html {
         let Solution { choices, correct, .. } = &stop.stop.action.solution;
         html! {
             @if !choices.is_empty() {
@@ -116,7 +116,7 @@ impl SteppedFigure<'_> {
     }
 
     /// Back, the place in the slide, and Continue. A keyboard uses the radio buttons instead.
-    fn steps(&self, index: usize) -> Markup {
+    fn steps(&self, index: usize) -> Html {
         let Stop { number, count, .. } = self.stops[index];
         let previous = index.checked_sub(1).map(|previous| &self.stops[previous]);
         html! {
@@ -145,7 +145,7 @@ fn own_text(stop: &Stop) -> String {
     if is_question(stop) { action.shown_question() } else { action.caption.clone() }
 }
 
-fn with_coloured_names(text: &str, scene: &Scene) -> Markup {
+fn with_coloured_names(text: &str, scene: &Scene) -> Html {
     let mentions = highlighted_names(text, scene);
     let ends = std::iter::once(0).chain(mentions.iter().map(|mention| mention.range.end));
     let last_end = mentions.last().map_or(0, |mention| mention.range.end);
@@ -158,7 +158,7 @@ fn with_coloured_names(text: &str, scene: &Scene) -> Markup {
     }
 }
 
-fn run_link(live: Option<&LiveLink<'_>>, stop: usize) -> Markup {
+fn run_link(live: Option<&LiveLink<'_>>, stop: usize) -> Html {
     html! {
         @if let Some(live) = live {
             a.run href={ (live.url) "&stop=" (stop) } data-player=[live.player] { "Run it here" }
@@ -167,7 +167,7 @@ fn run_link(live: Option<&LiveLink<'_>>, stop: usize) -> Markup {
 }
 
 /// What takes the place of a question once the reader has picked a choice.
-fn verdict(solution: &Solution) -> Markup {
+fn verdict(solution: &Solution) -> Html {
     html! {
         @if solution.correct.is_some() {
             div.verdict role="status" {
@@ -180,7 +180,7 @@ fn verdict(solution: &Solution) -> Markup {
 }
 
 /// A task or a question without a correct choice, with its answer folded.
-fn question(stop: &Stop, index: usize) -> Markup {
+fn question(stop: &Stop, index: usize) -> Html {
     let action = &stop.stop.action;
     let solution = &action.solution;
     html! {
@@ -201,13 +201,13 @@ fn question(stop: &Stop, index: usize) -> Markup {
 }
 
 /// The last stop as a still.
-fn ending(last: &Stop) -> Markup {
+fn ending(last: &Stop) -> Html {
     let text = &own_text(last);
     html! {
         figure.ending {
             p.stop-label { "How it ends" }
             // The figure has this picture too, so its ids need another prefix.
-            div.picture { (inline_svg(&last.pictures.pictures.0, "end")) }
+            div.picture { (inline_svg(&last.pictures.pictures.clone().into_string(), "end")) }
             @if !text.is_empty() {
                 figcaption dir=[dir(text)] { (with_coloured_names(text, &last.pictures.scene)) }
             }

@@ -1,6 +1,6 @@
 //! The table of a card. On a phone that is too narrow for its columns, each row becomes a list.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use run_format::deck::Card;
 
 use super::NARROW;
@@ -14,7 +14,7 @@ const FONT_SIZE: f64 = 15.0;
 /// The padding of both sides of a cell on a phone, as in `article.css`.
 const PADDING: f64 = 10.0;
 
-pub(super) fn table(card: &Card) -> Markup {
+pub(super) fn table(card: &Card) -> Html {
     let Some((head, body)) = card.rows.split_first() else { return html! {} };
     let needs_lists =
         !body.is_empty() && columns(&card.rows, FONT_SIZE, PADDING, NARROW.width).breaks_words;
@@ -28,7 +28,7 @@ pub(super) fn table(card: &Card) -> Markup {
 }
 
 /// Each cell beside the heading of its column.
-fn row_as_list(head: &[String], row: &[String]) -> Markup {
+fn row_as_list(head: &[String], row: &[String]) -> Html {
     html! {
         dl dir=[dir(&row.join(" "))] {
             @for (heading, cell) in head.iter().zip(row).filter(|(_, cell)| !cell.is_empty()) {

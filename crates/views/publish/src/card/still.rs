@@ -143,6 +143,6 @@ impl SlidePlayer {
         while counter.read(&self.walk.frame()).0 < number {
             stop = Some(self.walk.next_stop()?);
         }
-        Some(stop.map(|stop| stop_text(&stop.action).to_owned()).unwrap_or_default())
+        Some(stop.map_or_default(|stop| stop_text(&stop.action).to_owned()))
     }
 }

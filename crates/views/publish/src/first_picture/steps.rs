@@ -192,7 +192,7 @@ impl Steps {
             let seen = Seen::at_playhead(&mut player, slide);
             // A later caption at the same instant replaces the first.
             let narration = player.walk.frame().narration;
-            let own = first.map(stop_text).unwrap_or_default();
+            let own = first.map_or_default(stop_text);
             let text = if narration.kind == view_model::NarrationKind::Script {
                 &*narration.headline
             } else {

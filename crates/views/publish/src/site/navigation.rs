@@ -2,7 +2,7 @@
 //!
 //! `root` is always the relative path from the page to the root of the site.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{ARTICLES, Addresses, PAGE, TEACHERS};
 
@@ -10,7 +10,7 @@ use super::{ARTICLES, Addresses, PAGE, TEACHERS};
 const MANUAL: &str = "docs/README.md";
 
 /// The header of a page. That of an article also has the address of its slides.
-pub(super) fn header(trail: &Markup, slides: Option<String>) -> Markup {
+pub(super) fn header(trail: &Html, slides: Option<String>) -> Html {
     html! {
         header {
             nav aria-label="Site" { (trail) }
@@ -25,20 +25,20 @@ pub(super) fn header(trail: &Markup, slides: Option<String>) -> Markup {
 }
 
 /// The logo, as a link to the home page if there is one.
-pub(super) fn logo(home: Option<&str>) -> Markup {
+pub(super) fn logo(home: Option<&str>) -> Html {
     html! { a href=[home] { b { "Synod" } } }
 }
 
 /// The logo and the link to the index of the articles.
-pub(super) fn trail(root: &str) -> Markup {
+pub(super) fn trail(root: &str) -> Html {
     html! { (logo(Some(root))) a href={ (root) (ARTICLES) } { "Lessons" } }
 }
 
-pub(super) fn footer(root: &str, addresses: &Addresses) -> Markup {
+pub(super) fn footer(root: &str, addresses: &Addresses) -> Html {
     html! { footer { (footer_links(root, addresses)) } }
 }
 
-pub(super) fn footer_links(root: &str, addresses: &Addresses) -> Markup {
+pub(super) fn footer_links(root: &str, addresses: &Addresses) -> Html {
     html! {
         a href={ (root) (TEACHERS) } { "For teachers" }
         a href={ (root) (ARTICLES) } { "Lessons as articles" }

@@ -2,7 +2,7 @@
 
 use catalog::decks::COURSE;
 use catalog::home::lesson_link;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::navigation::{footer, header, trail};
 use super::{ARTICLES, Addresses, PAGE, TEACHERS, poster};
@@ -36,7 +36,7 @@ pub(super) fn page(addresses: &Addresses) -> String {
     html::page(&head, &body)
 }
 
-fn present(addresses: &Addresses) -> Markup {
+fn present(addresses: &Addresses) -> Html {
     html! {
         section #present {
             h2 { "Present a deck" }
@@ -64,7 +64,7 @@ fn present(addresses: &Addresses) -> Markup {
     }
 }
 
-fn make(addresses: &Addresses) -> Markup {
+fn make(addresses: &Addresses) -> Html {
     html! {
         section #make {
             h2 { "Make your own" }
@@ -82,7 +82,7 @@ fn make(addresses: &Addresses) -> Markup {
     }
 }
 
-fn hand_out(addresses: &Addresses) -> Markup {
+fn hand_out(addresses: &Addresses) -> Html {
     html! {
         section #hand-out {
             h2 { "Hand out an exercise" }
@@ -104,7 +104,7 @@ fn hand_out(addresses: &Addresses) -> Markup {
     }
 }
 
-fn accessibility(addresses: &Addresses) -> Markup {
+fn accessibility(addresses: &Addresses) -> Html {
     let source = addresses.source.as_ref();
     let statement = source.and_then(|source| source.file("docs/accessibility.md"));
     html! {
@@ -117,7 +117,7 @@ fn accessibility(addresses: &Addresses) -> Markup {
 }
 
 /// The link that starts a task, and that to its guide if the manual is published.
-fn start(label: &str, fragment: &str, guide: &str, addresses: &Addresses) -> Markup {
+fn start(label: &str, fragment: &str, guide: &str, addresses: &Addresses) -> Html {
     let source = addresses.source.as_ref();
     let guide = source.and_then(|source| source.file(&format!("docs/guide/{guide}")));
     html! {

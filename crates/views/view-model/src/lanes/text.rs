@@ -403,7 +403,7 @@ impl Lanes {
         value: &LaneValue,
     ) -> Sentence {
         let noun = self.terms.request;
-        let whose = client.map(|it| sentence!(self, " of {}", it)).unwrap_or_default();
+        let whose = client.map_or_default(|it| sentence!(self, " of {}", it));
         let has_recovered = matches!(previous, LaneValue::Failing | LaneValue::Stalled);
         match value {
             LaneValue::Served if has_recovered => sentence!(self, "{noun}s{} succeed again", whose),

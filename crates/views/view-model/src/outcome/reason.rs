@@ -113,7 +113,7 @@ fn is_about(
     if is_conflict && lane.intervals[index].step < finding.step && !is_at_end {
         return false;
     }
-    let successors = recovery.map(|recovery| recovery.value.nodes()).unwrap_or_default();
+    let successors = recovery.map_or_default(|recovery| recovery.value.nodes());
     // A routine note can only tell how the service came back, which for a request is no news.
     if finding.is_routine() {
         let is_by_other = !successors.is_empty() && !successors.contains(source.node);
@@ -152,5 +152,5 @@ fn former_holders(lanes: &Lanes, lane: &Lane, index: usize) -> NodeSet {
     {
         return holders.without(sessions.value.expired());
     }
-    earlier.last().map(|last| last.value.nodes()).unwrap_or_default()
+    earlier.last().map_or_default(|last| last.value.nodes())
 }

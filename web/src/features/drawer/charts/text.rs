@@ -53,7 +53,7 @@ fn alerts(signal: &Signal, series: &Series) -> String {
     let mut alerts = series.alerts.iter().filter(|alert| alert.label == signal.label).peekable();
     let Some(rule) = alerts.peek().map(|alert| &alert.rule) else {
         let never = |limit| format!(" Never above the threshold of {}.", format_duration(limit));
-        return signal.limit.map(never).unwrap_or_default();
+        return signal.limit.map_or_default(never);
     };
     let spans = alerts.map(|it| format!("from {} to {}", seconds(it.from_us), seconds(it.to_us)));
     format!(" Alert: {rule}, {}.", list(spans))

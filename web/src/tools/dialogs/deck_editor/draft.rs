@@ -421,7 +421,7 @@ pub(crate) fn line_and_message(error: &DeckError) -> Option<(usize, String)> {
     else {
         return None;
     };
-    let slide = error.slide.map(|slide| format!(" (slide {slide})")).unwrap_or_default();
+    let slide = error.slide.map_or_default(|slide| format!(" (slide {slide})"));
     Some((*line, format!("{message}{slide}")))
 }
 

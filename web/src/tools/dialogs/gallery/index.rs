@@ -186,7 +186,7 @@ impl Index {
         let catalog::Card { system, section, title, about, run, .. } = card;
         let picture = if card.view == ThumbnailView::Tree { "tree" } else { "" };
         let form = if card.second_run.is_some() { "comparison" } else { "" };
-        let bug = card.bug.map(|bug| bug_words(&run.system, bug)).unwrap_or_default();
+        let bug = card.bug.map_or_default(|bug| bug_words(&run.system, bug));
         let violates = card.violates.as_deref().unwrap_or_default();
         let kind = format!("Scenario · {system}");
         let entry = Entry::new(Target::Scenario(position), &kind, title, about);
@@ -281,6 +281,6 @@ fn story(run: &SavedRun) -> String {
 /// A reader looks for a bug by its name, or by the rule that it breaks.
 fn bug_words(system: &str, bug: &Bug) -> String {
     let rules = catalog::find(system).map(|entry| entry.system.spec().rules);
-    let lines = rules.map(|rules| rules.changed_by(bug.name)).unwrap_or_default();
+    let lines = rules.map_or_default(|rules| rules.changed_by(bug.name));
     format!("injected bug {} {} {}", bug.label, bug.behaviour, lines.join(" "))
 }

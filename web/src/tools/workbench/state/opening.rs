@@ -122,8 +122,7 @@ impl<S: Store> State<S> {
             self.drop_results_of_other_checks(&id, &before);
             return self.open(&id, workspace, fx);
         }
-        let current =
-            workspace.pane().run.program().map(|it| it.files.as_slice()).unwrap_or_default();
+        let current = workspace.pane().run.program().map_or_default(|it| it.files.as_slice());
         let mut program = Program { files: files::merge(current, opened), ..Program::new("") };
         program.normalize();
         // Code that is too large to run still opens in the editor, which says so.

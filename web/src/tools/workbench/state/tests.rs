@@ -315,7 +315,7 @@ fn oversized_code_warns_at_once_and_stays_out_of_run() {
     tab.send(Rerun);
     tab.workspace.restart(&Restart::Same, &mut tab.fx);
     tab.state.follow(&tab.workspace);
-    assert!(tab.text() == oversized_code());
+    assert_eq!(tab.text(), oversized_code());
     assert_eq!(tab.saved().program.unwrap().files[0].text, "// starter");
 
     tab.type_code("// shorter");
@@ -331,7 +331,7 @@ fn oversized_draft_opens_and_waits_for_consent() {
     let store = MemoryStore::default();
     Tab::new(&store).type_code(&oversized_code());
     let mut tab = Tab::new(&store);
-    assert!(tab.text() == oversized_code());
+    assert_eq!(tab.text(), oversized_code());
     tab.type_code("// shorter");
     assert_eq!(
         (tab.simulated_text(), tab.workspace.pane().run.simulation.is_held()),

@@ -146,7 +146,7 @@ pub(super) fn Interface(InterfaceProps { workload, problem }: &InterfaceProps) -
             </>
         }
     };
-    let requests = Workload::from_name(workload).map(requests).unwrap_or_default();
+    let requests = Workload::from_name(workload).map_or_default(requests);
     html! {
         <section class="workbench-text interface" aria-label="Interface" tabindex="0">
             { section(&format!("The workload {workload}"), requests) }

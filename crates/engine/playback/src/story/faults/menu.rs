@@ -84,7 +84,7 @@ impl Faults<'_> {
 
     fn clock_actions(&self, node: NodeId) -> Vec<MenuAction> {
         let name = self.display_name(node);
-        let clocks = self.host_status(node).map(|host| host.clocks).unwrap_or_default();
+        let clocks = self.host_status(node).map_or_default(|host| host.clocks);
         let wall_clock = self.texts().wall_clock;
         let skew = if clocks.skew_us == 0 {
             let skew = |s: i64| Fault::Skew(node, s * SECOND);

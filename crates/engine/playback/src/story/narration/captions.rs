@@ -271,7 +271,7 @@ impl<'a> Captions<'a> {
     }
 
     fn subjects(&self, cue: Option<&Cue>, scene: &Scene) -> Spotlight {
-        let mut chosen = cue.map(|cue| cue.spotlight(scene)).unwrap_or_default();
+        let mut chosen = cue.map_or_default(|cue| cue.spotlight(scene));
         if matches!(cue, Some(Cue::Question(_) | Cue::Focus(..))) {
             return chosen;
         }

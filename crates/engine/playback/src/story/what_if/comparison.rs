@@ -140,7 +140,7 @@ impl<'a> Comparison<'a> {
     fn latency_us(self, lanes: &Lanes) -> Option<u64> {
         let served = last_served(lanes)?;
         let earlier = last_served(self.before).filter(|earlier| earlier.step == served.step);
-        let earlier = earlier.map(|interval| interval.requests).unwrap_or_default();
+        let earlier = earlier.map_or_default(|interval| interval.requests);
         let count = served.requests.timed.checked_sub(earlier.timed)?;
         if served.to_us <= self.from_us || (count < SAMPLE_MIN && !self.changes_delays) {
             return None;

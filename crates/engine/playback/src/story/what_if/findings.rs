@@ -93,7 +93,7 @@ impl<'a> Runs<'a> {
         }
 
         let mut changes =
-            reported.map(|(lane, effect)| changes(comparison, lane, effect)).unwrap_or_default();
+            reported.map_or_default(|(lane, effect)| changes(comparison, lane, effect));
         if let Some(lane) = main.and_then(|topic| self.actual.lanes.get(topic)) {
             add_main_changes(&mut changes, lane, from_step);
         }

@@ -45,7 +45,7 @@ pub(crate) fn summary(timeline: &Timeline) -> Outcome {
         }
         (None, _) => None,
     };
-    outcome.findings.extend(steps.map(|steps| key_notes(timeline, steps)).unwrap_or_default());
+    outcome.findings.extend(steps.map_or_default(|steps| key_notes(timeline, steps)));
     let note = outcome.best_note().cloned();
     outcome.findings.retain(|finding| finding.note().is_none());
     outcome.findings.extend(note);

@@ -125,7 +125,7 @@ fn random_fault(sim: &mut Sim, rng: &mut Rng, round: u64) -> [String; 2] {
     let mut actors = sim.frame().scene.actors;
     actors.retain(|it| it.lifecycle == Lifecycle::Up);
     let lanes = sim.0.timeline().lanes();
-    let main = lanes.main().map(|lane| lane.last().value.nodes()).unwrap_or_default();
+    let main = lanes.main().map_or_default(|lane| lane.last().value.nodes());
     let is_main = |it: &&Actor| main.iter().any(|node| lanes.name(node) == it.name);
     let favoured: Vec<&Actor> = match if round < PAUSES { round } else { rng.below(3) } {
         0 => actors.iter().filter(is_main).collect(),

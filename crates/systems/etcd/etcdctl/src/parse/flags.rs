@@ -136,7 +136,7 @@ impl Arguments {
             FlagKind::Text | FlagKind::Unsupported => None,
         };
         if let Some(error) = error {
-            let short = flag.short.map(|short| format!("-{short}, ")).unwrap_or_default();
+            let short = flag.short.map_or_default(|short| format!("-{short}, "));
             let (value, name) = (go::quote(value), flag.name);
             return usage(format!(
                 "invalid argument {value} for \"{short}--{name}\" flag: {error}"

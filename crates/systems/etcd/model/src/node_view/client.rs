@@ -71,7 +71,7 @@ fn blocked_holder(world: &World<Cluster>, app: &App, contender: &Contender) -> O
 }
 
 fn contender_activity(world: &World<Cluster>, contender: &Contender) -> Activity {
-    let key = contender.key().map(display::text).unwrap_or_default();
+    let key = contender.key().map_or_default(display::text);
     let contending = |detail: &str| Activity::plain("Contending", detail.to_owned());
     match contender.phase() {
         ContenderPhase::Granting => contending("requests a lease"),

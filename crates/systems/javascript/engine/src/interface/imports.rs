@@ -88,6 +88,10 @@ pub(crate) fn loading(job: NativeAsyncJob) -> PromiseJob {
 pub(crate) struct Loader;
 
 impl ModuleLoader for Loader {
+    #[expect(
+        clippy::unused_async_trait_impl,
+        reason = "the module must load only once it is polled"
+    )]
     async fn load_imported_module(
         self: Rc<Self>,
         referrer: Referrer,

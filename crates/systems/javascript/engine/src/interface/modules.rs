@@ -63,7 +63,7 @@ fn run(index: usize, context: &mut Context) -> JsResult<(JsObject, JsValue)> {
     });
     let require = function("require", require, context);
     let main = host.modules.borrow().required.get(&0).cloned();
-    put(&require, "main", main.map(JsValue::from).unwrap_or_default());
+    put(&require, "main", main.map_or_default(JsValue::from));
     let arguments = [
         exports.clone().into(),
         require.into(),

@@ -172,7 +172,7 @@ fn reply(_: &JsValue, args: &[JsValue], context: &mut Context) -> JsResult<JsVal
         return Err(misuse(need, request, context));
     };
     let reply = object(context);
-    put(&reply, "type", as_text(&kind).map(|it| string(&format!("{it}_ok"))).unwrap_or_default());
+    put(&reply, "type", as_text(&kind).map_or_default(|it| string(&format!("{it}_ok"))));
     if let Some(fields) = fields.as_object().filter(JsObject::is_ordinary) {
         for key in enumerable_keys(&fields, context)? {
             let value = fields.get(key.clone(), context)?;

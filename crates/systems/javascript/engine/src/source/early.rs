@@ -146,7 +146,7 @@ impl<'ast> Visitor<'ast> for Early<'_> {
     }
 
     fn visit_catch(&mut self, catch: &'ast Catch) -> Flow {
-        self.within(ready(catch.parameter().map(bound_names).unwrap_or_default()), catch)
+        self.within(ready(catch.parameter().map_or_default(bound_names)), catch)
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "the others have no scope of their own")]

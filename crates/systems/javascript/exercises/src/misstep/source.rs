@@ -105,7 +105,7 @@ impl Source {
 
     /// The branches in the function with this name.
     pub(super) fn branches_in(&self, function: &str) -> impl Iterator<Item = &Span> {
-        let lines = self.function(function).map(|it| it.lines.clone()).unwrap_or_default();
+        let lines = self.function(function).map_or_default(|it| it.lines.clone());
         self.branches.iter().filter(move |branch| lines.contains(&branch.lines.start))
     }
 

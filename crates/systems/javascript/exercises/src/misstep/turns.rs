@@ -191,7 +191,7 @@ impl Turns {
             step: world.steps(),
             at_us: world.now().0,
             server,
-            before: previous.map(|turn| turn.after.clone()).unwrap_or_default(),
+            before: previous.map_or_default(|turn| turn.after.clone()),
             after: state.report().clone(),
             disk: state.disk().clone(),
             input,

@@ -29,7 +29,7 @@ pub(super) fn read(
         (Some(code), None, None) => {
             let (starter, solution) =
                 split(&code).map_err(|message| step.error(&field(step, "code"), message))?;
-            (Some(starter).filter(|_| !step.has("edits")), Some(solution))
+            ((!step.has("edits")).then_some(starter), Some(solution))
         }
         (Some(_), ..) => {
             let message = "`code` holds both the starter and the solution; remove the others";

@@ -71,7 +71,7 @@ fn caption_goal(action: &mut Action, fields: &Fields<'_>) {
     if is_goal && action.statement.is_empty() && action.caption.is_empty() {
         // The trigger has the condition in lower case.
         let condition = ["until", "when"].iter().find_map(|key| fields.string(key).ok().flatten());
-        let condition = condition.map(clean_text).unwrap_or_default();
+        let condition = condition.map_or_default(clean_text);
         action.caption = match condition.as_str() {
             "" | Trigger::IMMEDIATELY => "The check has got this far without a failure.".to_owned(),
             _ => format!("As the check expects: {}.", printable(&condition, QUOTE_MAX)),

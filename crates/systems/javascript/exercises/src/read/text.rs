@@ -12,7 +12,7 @@ pub(super) const HINT_MAX: usize = 500;
 
 /// One line of text; empty if the field is absent.
 pub(super) fn read_line(table: &Fields<'_>, name: &str, max: usize) -> Result<String, FileError> {
-    let text = table.string(name)?.map(clean_text).unwrap_or_default();
+    let text = table.string(name)?.map_or_default(clean_text);
     check_limit(table, name, text.chars().count(), (max, "characters"))?;
     Ok(text)
 }

@@ -203,7 +203,7 @@ fn only_allowed_faults_happen() {
     let error = |config: &str, faults: &str| {
         let report =
             check(&searching_step("echo", config, &format!("faults = [{faults}]")), code, 5);
-        report.first_failure().map(|(_, failure)| failure.explanation.clone()).unwrap_or_default()
+        report.first_failure().map_or_default(|(_, failure)| failure.explanation.clone())
     };
     let fifo = "channels = 'fifo'";
     assert_eq!(error(fifo, "'loss', 'duplicates', 'partitions'"), "");

@@ -55,10 +55,7 @@ impl Availability {
         }
         let (period, config) = (period?, config_of(world.config()));
         let class = |call: &Call| {
-            (
-                call.operation.kind(),
-                Some(call.server).filter(|_| !config.workload.needs_agreement()),
-            )
+            (call.operation.kind(), (!config.workload.needs_agreement()).then_some(call.server))
         };
         if let Some((_, end)) = completed(events) {
             let is_confirmed =

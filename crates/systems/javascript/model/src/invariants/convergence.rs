@@ -128,7 +128,7 @@ struct Set {
 impl Set {
     fn check(&mut self, world: &World<Cluster>, events: &Events) -> Option<Sentence> {
         if let Some((_, end)) = completed(events) {
-            for value in read_result(end).map(Json::items).unwrap_or_default() {
+            for value in read_result(end).map_or_default(Json::items) {
                 let key = (value, end.server);
                 if !self.returned.contains_key(&key) {
                     self.returned.insert_mut(key, world.now());

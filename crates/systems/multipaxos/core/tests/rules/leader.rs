@@ -41,7 +41,7 @@ fn one_prepare_covers_all_slots() {
         // s1 and s2 accept it, and s2 learns that it is chosen only for the first slot.
         net.deliver_in_order("s1>s2 s2>s1");
     }
-    net.in_flight.truncate(0);
+    net.in_flight.clear();
     let before = net.sent.len();
     net.start_ballot("s2");
     let prepares = net.sent[before..].iter().map(|packet| packet.message.clone());

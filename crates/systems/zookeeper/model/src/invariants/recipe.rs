@@ -133,7 +133,7 @@ mod tests {
         let first: Vec<NodeId> = state.first.values().copied().collect();
         assert_eq!(first, [NodeId(3), NodeId(4)], "the first leader, and the one after it");
         // Another client must not conclude the same from the same lists.
-        for ((root, zxid), _) in state.clone().first.iter() {
+        for (root, zxid) in state.clone().first.keys() {
             state.on_list(NodeId(7), *zxid);
             assert!(state.on_acquire(NodeId(7), root).is_some());
         }

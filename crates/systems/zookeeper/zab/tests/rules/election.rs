@@ -187,7 +187,7 @@ fn late_server_joins_established_leader() {
     net.run_ms(10_000);
     assert!(net.is_serving(1));
     assert_eq!(net.state(1), [301]);
-    assert!(net.server(1).log().len() == 1);
+    assert_eq!(net.server(1).log().len(), 1);
 }
 
 #[test]

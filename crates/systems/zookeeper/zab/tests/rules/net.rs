@@ -76,7 +76,7 @@ impl Net {
         for output in self.current_outputs(id) {
             match output {
                 Output::Restored(snapshot) => {
-                    state = snapshot.as_ref().map(|it| it.state.clone()).unwrap_or_default();
+                    state = snapshot.as_ref().map_or_default(|it| it.state.clone());
                 }
                 Output::Committed(entry) => state.0.push((entry.zxid, entry.txn)),
                 Output::Established(_) => is_serving = true,

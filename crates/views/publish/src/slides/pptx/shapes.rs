@@ -128,7 +128,7 @@ pub(super) fn paragraph(
         Style::Plain | Style::Strong | Style::Bullet => "",
     };
     let font = if parent.role == Role::Code { r#"<a:latin typeface="Courier New"/>"# } else { "" };
-    let link = link.map(|id| format!("<a:hlinkClick r:id=\"{id}\"/>")).unwrap_or_default();
+    let link = link.map_or_default(|id| format!("<a:hlinkClick r:id=\"{id}\"/>"));
     let (direction, bold) = (u8::from(is_right_to_left), u8::from(style.is_bold()));
     format!(
         "<a:p><a:pPr {indent} algn=\"{alignment}\" rtl=\"{direction}\"><a:spcAft>\

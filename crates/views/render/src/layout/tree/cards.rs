@@ -236,7 +236,7 @@ impl Content {
         } else {
             let size = if self.name_width(size) <= room { size } else { SIZE_MIN };
             let name = measure::fit_middle(&self.name, room * Face::Name.size() / size);
-            (name, size, Some(format!("= {}", self.value)).filter(|_| !self.value.is_empty()))
+            (name, size, (!self.value.is_empty()).then(|| format!("= {}", self.value)))
         };
         let text = TreeText::new(text, Point::default(), Anchor::Middle, Face::Name, Tone::Plain);
         (TreeText { size, ..text }, rest)
