@@ -92,7 +92,7 @@ fn error_failure(thrown: &JsValue, context: &mut Context) -> Option<Failure> {
     let frames = stack::frames(&error, context);
     let (message, frame) = explain(message, &frames, &host);
     let location = frame.map(|frame| frame.location(&host));
-    if let Some(message) = unavailable::other_runtime(&message) {
+    if let Some(message) = unavailable::missing_global(&message) {
         return Some(Failure { kind: FailureKind::Unsupported, message, location });
     }
     let message = if message.is_empty() { name } else { format!("{name}: {message}") };

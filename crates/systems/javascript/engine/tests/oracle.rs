@@ -175,6 +175,38 @@ fn some_errors_name_a_nearer_line_than_in_node() {
     }
 }
 
+/// The standard leaves these open, and Node.js changes them between its releases. A stored run must
+/// play for ever as it does now.
+#[test]
+fn results_that_node_may_change_stay_fixed() {
+    for (text, expected) in [
+        (
+            "const calls = [];
+            [5, 2, 8, 1, 9, 3].sort((a, b) => (calls.push(`${a}${b}`), a - b));
+            console.log(calls.join());",
+            "25,82,85,15,12,95,98,35,32",
+        ),
+        (
+            "const all = [{ t: 3 }, {}, { t: 1 }, { t: 2 }, {}, { t: 0 }];
+            console.log(all.sort((a, b) => a.t - b.t).map((x) => x.t));",
+            "[ 3, undefined, 1, 2, undefined, 0 ]",
+        ),
+        (
+            "const hidden = Object.defineProperty({ a: 1 }, 'b', { value: 2 });
+            console.log(new Proxy([1, { a: 2 }], {}), new Proxy(hidden, {}));",
+            "[ 1, { a: 2 } ] { a: 1 }",
+        ),
+    ] {
+        assert_eq!(Program::read(String::new(), text).simulate(), [expected]);
+    }
+}
+
+#[test]
+fn recent_global_of_node_is_refused_and_no_error() {
+    let lines = Program::read(String::new(), "Temporal.Now.instant();").simulate();
+    assert!(lines[0].starts_with("Temporal is not available in Synod"), "{lines:?}");
+}
+
 #[test]
 fn super_in_a_field_is_refused() {
     let text = "class A { f() {} }\nclass B extends A { g = () => super.f(); }";

@@ -1,4 +1,4 @@
-//! `sort` and `toSorted`, with the results of Node.js even for a comparator that is not an order.
+//! `sort` and `toSorted`, with a fixed result even for a comparator that is not an order.
 //!
 //! Boa uses Rust's sort, which panics on such a comparator, as in the common shuffle
 //! `sort(() => Math.random() - 0.5)`.
@@ -9,7 +9,7 @@ use boa_engine::{Context, JsArgs, JsObject, JsResult, JsValue};
 use crate::inspect::describe;
 use crate::native::{key, length, methods, type_error};
 
-/// Node.js sorts fewer values than this by insertion.
+/// Fewer values than this are sorted by insertion, as in Node.js 20. Stored runs depend on that.
 const SHORT: usize = 64;
 
 /// Whether the first value belongs after the second.

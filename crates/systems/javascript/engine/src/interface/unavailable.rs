@@ -16,6 +16,12 @@ const GLOBALS: &str = "AbortController AbortSignal Atomics Blob BroadcastChannel
     Response SharedArrayBuffer SubtleCrypto TextDecoderStream TextEncoderStream TransformStream URL \
     URLSearchParams WeakRef WebAssembly WebSocket WritableStream WritableStreamDefaultWriter fetch";
 
+/// Globals that Node.js has gained since version 20. They stay undefined, because a program that
+/// tests for one has a way without it.
+const RECENT_GLOBALS: &str = "AsyncDisposableStack CloseEvent DisposableStack ErrorEvent Navigator \
+    QuotaExceededError Storage SuppressedError Temporal URLPattern localStorage navigator \
+    sessionStorage";
+
 /// The modules of Node.js that reach beyond one process.
 const EXTERNAL_MODULES: &[&str] =
     &["child_process", "cluster", "dgram", "dns", "http", "http2", "https", "net", "tls"];
@@ -66,10 +72,15 @@ pub(crate) fn refuse_with(name: &str, advice: Option<&str>, context: &Context) -
 
 /// The refusal that an uncaught `ReferenceError` with this message amounts to, if any. Other
 /// runtimes have no global that refuses, so that `typeof Deno` is `"undefined"`, as in Node.js.
-pub(crate) fn other_runtime(message: &str) -> Option<String> {
-    let name =
-        message.strip_suffix(" is not defined").filter(|it| matches!(*it, "Deno" | "Bun"))?;
-    Some(format!("{name} is not available in Synod; {DENO_ADVICE}"))
+pub(crate) fn missing_global(message: &str) -> Option<String> {
+    let name = message.strip_suffix(" is not defined")?;
+    if matches!(name, "Deno" | "Bun") {
+        Some(format!("{name} is not available in Synod; {DENO_ADVICE}"))
+    } else if RECENT_GLOBALS.split(' ').any(|it| it == name) {
+        Some(format!("{name} is not available in Synod"))
+    } else {
+        None
+    }
 }
 
 /// Refuses a module that is neither in the library nor a file of the program.
