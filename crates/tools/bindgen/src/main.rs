@@ -1,12 +1,14 @@
 //! `synod-bindgen PROGRAM.wasm FOLDER [--split]`: writes a Wasm module and its JavaScript
 //! bindings to a folder. `--split` is for the main module that `synod-split` writes: it keeps the
 //! exports that the parts import, strips the function names, which are a tenth of the module,
-//! and orders for gzip the functions of every module in the folder.
+//! shortens the names of its imports, and orders for gzip the functions of every module in the
+//! folder.
 //!
 //! Otherwise it is equivalent to `wasm-bindgen --target web`. That command would have to be installed in the
 //! exact version of the crate, whereas cargo builds this one from the workspace's lock file.
 #![expect(clippy::print_stderr, reason = "this is a command-line tool")]
 
+mod imports;
 mod order;
 
 use std::error::Error;
@@ -48,6 +50,11 @@ fn generate(module: &Path, folder: &Path, kind: Kind) -> Result<(), Box<dyn Erro
     bindgen.input_path(module).typescript(false).omit_default_module_path(true).web(true)?;
     bindgen.generate(folder)?;
     if is_split {
+        let stem = module.file_stem().ok_or("it has no name")?.to_string_lossy();
+        let [main, bindings] = ["_bg.wasm", ".js"].map(|end| folder.join(format!("{stem}{end}")));
+        let (wasm, script) = imports::shorten(&fs::read(&main)?, fs::read_to_string(&bindings)?)?;
+        fs::write(main, wasm)?;
+        fs::write(bindings, script)?;
         for entry in fs::read_dir(folder)? {
             let written = entry?.path();
             if written != module && written.extension().is_some_and(|it| it == "wasm") {
