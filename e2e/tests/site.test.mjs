@@ -3,7 +3,6 @@
 import assert from "node:assert/strict";
 import { cpSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
-import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
@@ -60,7 +59,7 @@ async function host(t, html) {
   const server = createServer((request, response) => {
     const isLibrary = /^\/reveal\.(js|css)$/.test(request.url);
     response.setHeader("Content-Type", request.url.endsWith(".css") ? "text/css" : isLibrary ? "text/javascript" : "text/html");
-    response.end(isLibrary ? readFileSync(createRequire(import.meta.url).resolve(`reveal.js/dist${request.url}`)) : html);
+    response.end(isLibrary ? readFileSync(new URL(`../node_modules/reveal.js/dist${request.url}`, import.meta.url)) : html);
   });
   await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
   t.after(() => server.close().closeAllConnections());
