@@ -52,8 +52,9 @@ async function assertAgreement(page) {
   const printed = await reader.locator(".handout figcaption").evaluateAll(read);
   assert.deepEqual(printed.map(plain), expected.map((it) => `1.${it}`));
   await reader.evaluate(() => dispatchEvent(new Event("afterprint")));
+  assert.equal((await place(reader)).pause, `0/${expected.length}`);
   for (const stop of expected) {
-    const { pause, text } = await (stop === expected[0] ? place(reader) : forward(reader));
+    const { pause, text } = await forward(reader);
     assert.equal(plain(`${pause} ${text}`), stop.replace(" ", `/${expected.length} `));
   }
   return reader;
