@@ -168,6 +168,8 @@ test("at an outcome Why? explains the outage, and offers the last event", async 
   assert.match(await page.textContent(".why .reasons"), /c1 crashes.*session of c1 expires/);
   assert.equal(await page.locator(".why .causes").count(), 0, "the only fault needs no test");
   assert.equal(await page.textContent(".why .setting"), "Session timeout: 2s");
+  const [tree, why] = await Promise.all([".stage-room", ".why"].map((it) => page.locator(it).boundingBox()));
+  assert.ok(why.width / 2 < tree.width, "the tree keeps its room beside the explanation");
   assert.deepEqual(await axe(page), []);
   await page.getByRole("button", { name: "Last event" }).press("Enter");
   await eventually.match(() => page.textContent(".why-time"), /^At /);
