@@ -46,14 +46,16 @@ async function crashAndRestart(system) {
     await new Promise((done) => setTimeout(done, 200));
     const before = caption();
     const began = performance.now();
-    await new Promise((done) => {
+    await new Promise((done, fail) => {
+      setTimeout(() => fail(new Error(`The caption of ${system} has not changed for 10 s`)), 10_000);
       new MutationObserver((_, observer) => {
         if (caption() !== before) {
           observer.disconnect();
           done(null);
         }
       }).observe(document.body, { childList: true, characterData: true, subtree: true });
-      press("x");
+      // X would be text if the selected node takes requests.
+      press("F8");
     });
     times.push(performance.now() - began);
   }
