@@ -1,4 +1,4 @@
-//! An independent checker of Raft traces, based only on `docs/reference/trace.md` and
+//! An independent checker of Raft traces, based only on `crates/systems/TRACE.md` and
 //! `crates/systems/raft/TRACE.md`.
 //!
 //! It tracks the state of every server line by line, and [`rules`] checks that state. Two fields

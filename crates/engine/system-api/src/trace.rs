@@ -1,5 +1,5 @@
 //! The part of a trace that only a system can write: its messages, notes and states.
-//! `docs/reference/trace.md` documents the format.
+//! `crates/systems/TRACE.md` documents the format.
 
 use std::collections::BTreeMap;
 

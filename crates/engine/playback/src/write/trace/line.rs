@@ -1,5 +1,5 @@
 //! The lines of a trace as they are written, field by field in the order of
-//! `docs/reference/trace.md`. The serialised keys and codes are stored names, which never change.
+//! `crates/systems/TRACE.md`. The serialised keys and codes are stored names, which never change.
 
 use std::collections::BTreeMap;
 
