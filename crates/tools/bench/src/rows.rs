@@ -294,8 +294,9 @@ fn print_growth(name: &str, run: &SavedRun, seconds: u64, scale: Scale) {
         })
     };
     let round = |_| {
-        let short = cpu_seconds(seconds * SECOND_US);
-        cpu_seconds(10 * seconds * SECOND_US) / short
+        // The CPU clock advances by ticks of the scheduler, and one short run lasts only a few.
+        let ten_short: f64 = (0..10).map(|_| cpu_seconds(seconds * SECOND_US)).sum();
+        10.0 * cpu_seconds(10 * seconds * SECOND_US) / ten_short
     };
     let growth = median(&(0..scale.rounds).map(round).collect::<Vec<f64>>());
     let name = format!("{name} that is 10x as long");
