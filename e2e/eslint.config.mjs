@@ -24,7 +24,7 @@ export default [
       "prefer-const": ["error", { destructuring: "all" }],
     },
   },
-  { files: ["web/shell/{boot,downloads,embed,first-picture,first-steps,offline,own-nodes,watch}.js", "crates/views/publish/assets/*.js"], languageOptions: { globals: globals.browser } },
+  { files: ["web/shell/{boot,downloads,embed,first-picture,first-steps,offline,own-nodes,request,watch}.js", "crates/views/publish/assets/*.js"], languageOptions: { globals: globals.browser } },
   { files: ["web/shell/{engine,parts,search,service-worker}.js"], languageOptions: { globals: globals.worker } },
   // A node is a script whose handlers the sandbox calls, with arguments that a starter may need and its solution not.
   {

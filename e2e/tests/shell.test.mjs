@@ -69,6 +69,25 @@ test("a bar shows the progress of the download, for which a host may send anothe
   await page.done();
 });
 
+test("the main module is requested once, in a way that lets Chromium keep its compiled code", async () => {
+  const watchCompiling = () => {
+    const compile = WebAssembly.compileStreaming;
+    window.compiledUrls = [];
+    WebAssembly.compileStreaming = (response) => {
+      window.compiledUrls.push(response.url);
+      return compile(response);
+    };
+  };
+  const page = await synod.openPage({ prepare: (page) => page.addInitScript(watchCompiling) });
+  const requests = await page.evaluate(() => performance.getEntriesByType("resource").map((entry) => entry.toJSON()));
+  const [main, ...repeated] = requests.filter(({ name }) => name.includes("synod-web_bg"));
+  assert.deepEqual(repeated, []);
+  assert.equal(main.initiatorType, "fetch", "a preloaded response gets no stored code");
+  const compiledUrls = await page.evaluate(() => window.compiledUrls);
+  assert.ok(compiledUrls.includes(main.name), "a copy of the response has no address to store the code under");
+  await page.done();
+});
+
 test("a browser without WebAssembly is told so", async () => {
   const prepare = (page) => page.addInitScript(() => delete window.WebAssembly);
   const page = await synod.openPage({ ready: false, prepare });

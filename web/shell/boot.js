@@ -24,6 +24,7 @@ const ENGINE_MB_MAX = 256;
 const REPORT_MS = 200;
 const REOPEN_AT = "synod.reopen_at_us";
 const CURRENT_ENTRY = "synod.entry";
+const WASM_TYPE = "application/wasm";
 const NO_WEBASSEMBLY = "The simulator needs WebAssembly, which this browser blocks or lacks.";
 
 // The last run that the page handed over, encoded, and the instant of the slice it was about to compute.
@@ -240,9 +241,10 @@ async function start() {
   const slow = setTimeout(() => say("Still loading. Once loaded, the page works offline."), SLOW_AFTER_MS);
   try {
     showLinkTitle();
+    const main = { url: own.wasm, bytes: Number(own.wasmBytes), request: window.synodProgram };
     const [glue, compiled] = await Promise.all([
       import(address(own.glue)),
-      compile({ url: own.wasm, bytes: Number(own.wasmBytes) }, (received) => (bar.value = received / own.wasmBytes)),
+      compile(main, (received) => (bar.value = received / main.bytes)),
       import(address(own.downloads)).then(({ Downloads }) => {
         // No part is added before the program asks for it, and by then the glue is there.
         downloads = new Downloads(JSON.parse(own.parts), compile, (name, modules) => glue.addPart(name, modules));
@@ -315,32 +317,39 @@ async function showLinkTitle() {
  * Compiles a module while it arrives, and reports how much of it is there.
  * @type {import("./downloads.js").Compile}
  */
-async function compile({ url: relative, bytes, isDeflated }, onProgress) {
-  const response = await arrive(address(relative));
+async function compile({ url: relative, bytes, isDeflated, request }, onProgress) {
+  const response = await arrive(address(relative), request);
   let received = 0;
-  const isComplete = () => received === bytes || bytes === 0;
-  const counted = new TransformStream({
-    transform(part, stream) {
+  const counter = new WritableStream({
+    write(part) {
       received += part.length;
       onProgress(received);
-      stream.enqueue(part);
-    },
-    flush(stream) {
-      if (!isComplete()) {
-        stream.error();
-      }
     },
   });
-  // Some hosts send another type, with which a browser compiles nothing while it arrives.
-  const headers = { "Content-Type": "application/wasm" };
-  const body = response.body.pipeThrough(counted);
-  const typed = new Response(isDeflated ? body.pipeThrough(new DecompressionStream("deflate")) : body, { headers });
-  try {
-    return await (WebAssembly.compileStreaming?.(typed) ?? WebAssembly.compile(await typed.arrayBuffer()));
-  } catch (error) {
-    failedUrls.add(address(relative));
-    throw isComplete() ? error : new TypeError(`${response.url}: received ${received} of ${bytes} bytes`);
+  const counting = response.clone().body.pipeTo(counter);
+  const [compiled] = await Promise.allSettled([WebAssembly.compileStreaming(asWasm(response, isDeflated)), counting]);
+  const isComplete = received === bytes || bytes === 0;
+  if (isComplete && compiled.status === "fulfilled") {
+    return compiled.value;
   }
+  failedUrls.add(address(relative));
+  throw isComplete ? compiled.reason : new TypeError(`${response.url}: received ${received} of ${bytes} bytes`);
+}
+
+/**
+ * A response that the browser compiles while it arrives.
+ * @param {Response} response
+ * @param {boolean | undefined} isDeflated
+ * @returns {Response}
+ */
+function asWasm(response, isDeflated) {
+  // Chromium keeps the compiled code for the next visit only if it gets the response of `fetch` itself.
+  if (!isDeflated && response.headers.get("Content-Type") === WASM_TYPE) {
+    return response;
+  }
+  // Some hosts send another type, which a browser refuses.
+  const body = isDeflated ? response.body.pipeThrough(new DecompressionStream("deflate")) : response.body;
+  return new Response(body, { headers: { "Content-Type": WASM_TYPE } });
 }
 
 /**
@@ -477,10 +486,11 @@ async function text(relative) {
 /**
  * Fetches a file. The error has `isMissing` set if the site no longer has the file, as after a new deployment.
  * @param {string} url
+ * @param {Promise<Response>} [request] one that has been made already
  * @returns {Promise<Response>}
  */
-async function arrive(url) {
-  const response = await fetch(url, failedUrls.has(url) ? { cache: "reload" } : {});
+async function arrive(url, request = fetch(url, failedUrls.has(url) ? { cache: "reload" } : {})) {
+  const response = await request;
   // Some hosts answer with their start page in place of a missing file.
   const isPage = response.ok && response.headers.get("Content-Type")?.startsWith("text/html");
   if (!response.ok || isPage) {

@@ -22,7 +22,7 @@ const STILL_BUILDING = "The JavaScript engine is still being built. The page con
  */
 
 /**
- * @typedef {Pick<PartFile, "url" | "bytes" | "isDeflated">} ModuleFile
+ * @typedef {Pick<PartFile, "url" | "bytes" | "isDeflated"> & { request?: Promise<Response> }} ModuleFile
  * @typedef {(file: ModuleFile, onProgress: (received: number) => void) => Promise<WebAssembly.Module>} Compile
  * @typedef {(name: string, modules: WebAssembly.Module[]) => Promise<void>} AddPart
  * @typedef {Error & { isMissing?: boolean }} DownloadError `isMissing` means that the site no longer has the file

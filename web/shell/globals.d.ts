@@ -4,6 +4,11 @@ declare const wasm: WebAssembly.Exports & { __indirect_function_table: WebAssemb
 /** Defined by `engine.js`, which also precedes `parts.js`. */
 declare const codeEngine: { module?: WebAssembly.Module };
 
+interface Window {
+  /** The request for the main module, if `request.js` has made it. */
+  synodProgram?: Promise<Response>;
+}
+
 interface Navigator {
   /** Only Chromium has it. */
   readonly connection?: { readonly saveData: boolean };
