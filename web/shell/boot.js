@@ -241,6 +241,8 @@ async function start() {
   const slow = setTimeout(() => say("Still loading. Once loaded, the page works offline."), SLOW_AFTER_MS);
   try {
     showLinkTitle();
+    // Usually `request.js` has made this request already.
+    window.synodProgram ??= fetch(address(own.wasm));
     const main = { url: own.wasm, bytes: Number(own.wasmBytes), request: window.synodProgram };
     const [glue, compiled] = await Promise.all([
       import(address(own.glue)),

@@ -5,7 +5,7 @@ declare const wasm: WebAssembly.Exports & { __indirect_function_table: WebAssemb
 declare const codeEngine: { module?: WebAssembly.Module };
 
 interface Window {
-  /** The request for the main module, if `request.js` has made it. */
+  /** The request for the main module, which `request.js` or `boot.js` makes. */
   synodProgram?: Promise<Response>;
 }
 

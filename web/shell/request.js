@@ -2,6 +2,7 @@
 //
 // A preload link would do that too, but Chromium then ignores the compiled code that it has kept from an earlier visit.
 
-window.synodProgram = fetch(document.currentScript?.dataset.url ?? "");
+// Either script may run first.
+window.synodProgram ??= fetch(document.currentScript?.dataset.url ?? "");
 // `boot.js` reports a failure.
 window.synodProgram.catch(() => {});
