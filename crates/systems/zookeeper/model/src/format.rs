@@ -204,8 +204,11 @@ pub(crate) fn entry(zxid: Zxid) -> Reference {
 
 /// A path that ends in a [`short_name`].
 pub(crate) fn short_path(path: &Path) -> String {
-    let (parent, name) = path.as_str().rsplit_once('/').expect("a path starts with a slash");
-    format!("{parent}/{}", short_name(name))
+    match path.as_str().rsplit_once('/') {
+        Some((parent, name)) => format!("{parent}/{}", short_name(name)),
+        // A user may type such a path, and the request is then refused.
+        None => path.as_str().to_owned(),
+    }
 }
 
 /// A short name: without the GUID that a recipe puts first, and without leading zeros in the
@@ -237,6 +240,11 @@ mod tests {
         assert_eq!(request(&list), "list -w /tools");
         let delete = Op::Delete { path: path("/election/c2.0.1.1-n-0000000001"), version: None };
         assert_eq!(request(&delete), "delete /election/n-1");
+    }
+
+    #[test]
+    fn path_without_a_slash_is_told_as_typed() {
+        assert_eq!(request(&Op::Delete { path: Path::new("x"), version: None }), "delete x");
     }
 
     #[test]
