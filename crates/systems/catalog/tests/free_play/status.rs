@@ -204,6 +204,8 @@ fn undisputed_leader(world: &World<Cluster>) -> Option<NodeId> {
     let follows = |node: &NodeId| {
         world.host(*node).is_some_and(|host| host.is_up() && !host.paused)
             && system.status(world, *node).epoch == status.epoch
+            // A ZooKeeper server keeps its epoch while it looks for a new leader.
+            && system.status(world, *node).role != Role::Candidate
             && !cuts.iter().any(|link| link.contains(node) && link.contains(&leader))
     };
     let followers: NodeSet = roster.servers().filter(follows).collect();
