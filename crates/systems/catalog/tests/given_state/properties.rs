@@ -139,7 +139,14 @@ fn predicted_voters_vote() {
                 config.roster.servers().filter(|voter| raft(*voter).voted_for() == Some(server));
             let actual =
                 Candidacy { server, voters: voters.collect(), can_win: raft(server).is_leader() };
-            assert_eq!(predicted, actual, "{settings}");
+            if bug("raft", seed) == "half-quorum" && config.roster.servers().count() <= 3 {
+                // It wins by its own vote, and its first entry may overtake its request. A voter
+                // that has stored that entry is ahead of the request, and denies it.
+                assert_eq!(actual.voters.union(predicted.voters), predicted.voters, "{settings}");
+                assert!(predicted.can_win && actual.can_win, "{settings}");
+            } else {
+                assert_eq!(predicted, actual, "{settings}");
+            }
         }
     }
 }
