@@ -272,7 +272,7 @@ impl TreeBuilder<'_> {
                 Some(_) => None,
             }
         });
-        others.collect::<Vec<_>>().join(", ")
+        others.collect::<Vec<_>>().join(" · ")
     }
 
     /// A znode that only other servers have.

@@ -224,7 +224,7 @@ impl Content {
             Row::Upper(_) if self.note.is_empty() => title,
             Row::Upper(_) => title + GAP + note,
         };
-        clamp(text + 2.0 * INSET, 48.0, WIDTH_MAX)
+        card_width(text)
     }
 
     /// The name with its value if both fit, and otherwise the name and the value that is left over.
@@ -281,6 +281,10 @@ impl Content {
     }
 }
 
+fn card_width(text_width: f64) -> f64 {
+    clamp(text_width + 2.0 * INSET, 48.0, WIDTH_MAX)
+}
+
 fn name_width(name: &str, size: f64) -> f64 {
     measure::width(name, Face::Name) * size / Face::Name.size()
 }
@@ -308,12 +312,20 @@ impl Grid<'_> {
         let pitch = clamp(upper.height / (to_f64(rows) + 0.35), UPPER_CARD + 8.0, 110.0);
         for depth in (0..rows).rev() {
             let row = self.row(Row::Upper(depth));
+            let is_crowded = self.is_crowded(&row);
             let mut wanted = middle;
             let mut wanted_span = |index: &usize| {
                 let below = self.children_middle(*index);
                 let follows = trunk <= depth && axis == Axis::Columns;
                 wanted = below.filter(|_| follows).unwrap_or(wanted);
-                (*index, wanted, self.contents[*index].width(Row::Upper(depth)))
+                let content = &self.contents[*index];
+                // Values and notes give way to the names of their neighbours.
+                let width = if is_crowded {
+                    card_width(content.name_width(LARGE))
+                } else {
+                    content.width(Row::Upper(depth))
+                };
+                (*index, wanted, width)
             };
             let spans = spread(row.iter().map(&mut wanted_span).collect(), upper.x, upper.width);
             for (index, x, width) in spans {
@@ -321,6 +333,12 @@ impl Grid<'_> {
                     Rect::new(x, upper.y + to_f64(depth) * pitch, width, UPPER_CARD);
             }
         }
+    }
+
+    /// Whether equal shares of an upper row would cut one of its names.
+    fn is_crowded(&self, row: &[usize]) -> bool {
+        let share = (self.frame.upper.width + GAP) / to_f64(row.len()) - GAP;
+        row.iter().any(|index| share - 2.0 * INSET_MIN < self.contents[*index].name_width(SIZE_MIN))
     }
 
     /// An owned leaf is next to its owner. Others use the free places, or share the whole row.
