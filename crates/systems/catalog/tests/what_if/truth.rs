@@ -197,6 +197,15 @@ fn earlier_outage_does_not_hide_the_diagnosis() {
     );
 }
 
+/// The crash ends the conflict at the instant in which it began.
+#[test]
+#[ignore = "slow: plans two outcomes"]
+fn conflict_without_duration_is_told_as_over() {
+    let outcome = slide("redis", "failover", 4).outcome_of(&["crash db1", "crash c1"]);
+    let text = outcome.text().to_string();
+    assert!(text.contains("both believed for a moment that they held the lock"), "{text}");
+}
+
 #[test]
 fn falsified_outcome_is_detected() {
     let mut sim = slide("raft", "introduction", 9);

@@ -89,6 +89,10 @@ impl Lanes {
         let (interval, span) = (&lane.intervals[index], lane.told_span(index));
         let own = interval.from_us..interval.to_us;
         match (&interval.value, &lane.topic) {
+            // A conflict matters however short it was, and a change would be told as still true.
+            (LaneValue::Conflict(_), _) if own.end < lane.last().to_us => {
+                LaneClaim::Lasted(interval.value.clone(), span)
+            }
             _ if span.is_empty() => LaneClaim::Change(index),
             (_, Topic::Requests(_)) => requests_in(lane, index),
             (LaneValue::Nobody, Topic::Holder(resource))
