@@ -69,7 +69,7 @@ pub(crate) fn of_stops(slide: &Slide) -> String {
                 a id=(id) {}
                 // A generated stop has no number among the scripted stops.
                 @if drawn.stop.index.is_some() { a id={ "pause-" (drawn.scripted_stops) } {} }
-                (moment(&id, stop_text(&drawn.stop.action), &drawn.pictures))
+                (moment(&id, &stop_text(&drawn.stop.action), &drawn.pictures))
             }
         }
     })

@@ -197,8 +197,8 @@ pub fn by_window(both: &Value) -> [(&'static str, String); 2] {
     })
 }
 
-pub(crate) fn stop_text(action: &Action) -> &str {
-    if action.question.is_empty() { &action.caption } else { &action.question }
+pub(crate) fn stop_text(action: &Action) -> String {
+    if action.question.is_empty() { action.caption.clone() } else { action.shown_question() }
 }
 
 /// The playhead, in the room of a wide window and in that of a narrow one.

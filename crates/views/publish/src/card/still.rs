@@ -132,7 +132,7 @@ fn side_by_side(pictures: &[Picture], width: f64, top: f64, theme: &Theme) -> St
 pub fn stops(slide: &Slide) -> Vec<(usize, String)> {
     let Some(player) = SlidePlayer::open(slide) else { return Vec::new() };
     let stops = player.draw_stops(slide.start_us, |_| ()).into_iter();
-    stops.map(|drawn| (drawn.number, stop_text(&drawn.stop.action).to_owned())).collect()
+    stops.map(|drawn| (drawn.number, stop_text(&drawn.stop.action))).collect()
 }
 
 impl SlidePlayer {
@@ -143,6 +143,6 @@ impl SlidePlayer {
         while counter.read(&self.walk.frame()).0 < number {
             stop = Some(self.walk.next_stop()?);
         }
-        Some(stop.map_or_default(|stop| stop_text(&stop.action).to_owned()))
+        Some(stop.map_or_default(|stop| stop_text(&stop.action)))
     }
 }

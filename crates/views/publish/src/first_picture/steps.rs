@@ -196,7 +196,7 @@ impl Steps {
             let text = if narration.kind == view_model::NarrationKind::Script {
                 &*narration.headline
             } else {
-                own
+                &own
             };
             all.moments.push(seen.moment);
             all.steps.push(Step {
@@ -242,7 +242,8 @@ impl Steps {
     fn add_stop(&mut self, mut place: Step, action: &Action, seen: &Seen) {
         // A stop without a text shows its answer at once.
         if !stop_text(action).is_empty() || seen.answered.is_none() {
-            let mut step = Step { text: phrases(stop_text(action), &seen.scenes), ..place.clone() };
+            let mut step =
+                Step { text: phrases(&stop_text(action), &seen.scenes), ..place.clone() };
             if !action.question.is_empty() {
                 step.kind = Kind::Question;
                 step.question = seen.action.map(|index| Question::new(index, action));
