@@ -132,9 +132,8 @@ impl Talk {
             ("Back to the script", "Back to the script") => {
                 after == *left && !self.0.is_off_script()
             }
-            ("Check", "The verdict on the task") | ("Show answer" | "Continue", "The answer") => {
-                has_verdict
-            }
+            ("Check", "The verdict on the challenge")
+            | ("Show answer" | "Continue", "The answer") => has_verdict,
             ("Continue", caption) if !is_card => {
                 // In a comparison, a caption follows the name of its run.
                 after.slide == before.slide && after.caption.contains(caption)
