@@ -36,8 +36,8 @@ fn marks_differences_between_trees() {
     let mut simulation = run_until(&script, 900);
     let entry = |path: &str, text: &str| (path.to_owned(), text.to_owned());
     let [behind, ahead] = [1, 2].map(|server| differing(&tree(&mut simulation, server)));
-    assert!(behind.contains(&entry("/new", "s1 has it already, s3 has it already")), "{behind:?}");
-    assert!(behind.contains(&entry("/old", "deleted on s1, deleted on s3")), "{behind:?}");
+    assert!(behind.contains(&entry("/new", "s1 has it already · s3 has it already")), "{behind:?}");
+    assert!(behind.contains(&entry("/old", "deleted on s1 · deleted on s3")), "{behind:?}");
     assert!(ahead.contains(&entry("/new", "not applied on s2")), "{ahead:?}");
     assert!(ahead.contains(&entry("/old", "s2 still has it")), "{ahead:?}");
     assert!(![&behind, &ahead].iter().any(|marks| marks.iter().any(|(path, _)| path == "/both")));
@@ -56,7 +56,7 @@ fn restarted_server_shows_loaded_log() {
     let isolated = tree(&mut simulation, 1);
     let paths: Vec<&str> = isolated.nodes.iter().map(|node| &*node.path).collect();
     assert_eq!(paths, ["/", "/a", "/b"], "only the other servers have /b");
-    let expected = ("/b".to_owned(), "s1 has it already, s3 has it already".to_owned());
+    let expected = ("/b".to_owned(), "s1 has it already · s3 has it already".to_owned());
     assert_eq!(differing(&isolated), [expected]);
 }
 

@@ -41,7 +41,7 @@ pub(super) fn children(
             let held_by =
                 format!("{name} {}", if is_ahead { "has it already" } else { "still has it" });
             match remote.iter_mut().find(|known| known.path == child) {
-                Some(known) => known.held_by = format!("{}, {held_by}", known.held_by),
+                Some(known) => known.held_by = format!("{} · {held_by}", known.held_by),
                 None => remote.push(RemoteZnode {
                     path: child,
                     created: znode.czxid,
