@@ -49,7 +49,7 @@ fn next_caption(workspace: &Workspace) -> Option<String> {
     let script = runs.stops().script();
     let action = &script.actions()[script.next_scripted_stop()?];
     let caption = action.shown_caption(runs.stops().run().simulation.names());
-    [action.question.clone(), caption].into_iter().find(|text| !text.is_empty())
+    [action.shown_question(), caption].into_iter().find(|text| !text.is_empty())
 }
 
 /// The pictures after the next press. An answer has those of the playhead, and a card its own.
