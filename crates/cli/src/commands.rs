@@ -70,11 +70,8 @@ pub(crate) enum Command {
         #[arg(long, value_name = "URL")]
         base: Option<String>,
         /// Put the speaker notes and the solutions of tasks into the link, where anyone who has it can read them
-        #[arg(long, overrides_with = "no_notes")]
-        notes: bool,
-        /// Leave them out, which is the default
         #[arg(long)]
-        no_notes: bool,
+        notes: bool,
     },
     /// Convert a link to a scenario file or a deck file
     ///
@@ -192,7 +189,7 @@ pub(crate) fn execute(command: &Command) -> Result<u8, Failure> {
         Command::Run(options) => return run::run(options, &mut out),
         Command::History(options) => return history::history(options, &mut out),
         Command::Completions { shell } => completions::completions(*shell, &mut out)?,
-        Command::Link { source, base, notes, no_notes: _ } => {
+        Command::Link { source, base, notes } => {
             let notes = if *notes { link::Notes::Keep } else { link::Notes::Omit };
             link::link(source, base.as_deref().unwrap_or_default(), notes, &mut out)?;
         }

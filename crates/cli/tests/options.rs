@@ -42,7 +42,7 @@ const CASES: &[(&str, &[&str])] = &[
     ),
     ("show code.toml --node ids.js --set workload=unique-ids", &["--workload echo"]),
     ("why duel --at 1ms", &["--slide"]),
-    ("link duel --no-notes", &["--slide", "--notes"]),
+    ("link duel", &["--slide", "--notes"]),
     ("link exercise.toml", &["--notes"]),
     ("link deck.toml --notes", &[]),
     ("show paxos --slide duel", &[]),

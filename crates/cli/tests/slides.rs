@@ -88,7 +88,6 @@ fn link_has_the_notes_only_if_asked() {
     for (arguments, has_notes) in [
         (&["link", "-"][..], false),
         (&["link", "-", "--notes"], true),
-        (&["link", "-", "--notes", "--no-notes"], false),
         (&["run", "-"], false),
     ] {
         let output = synod(arguments, TALK).assert_status(0).stdout;
