@@ -110,8 +110,14 @@ fn rejects_malformed_histories() {
             &format!("[{invoke},\n{{\"process\":\n0,,}}]"),
             "Line 2: expected a JSON object: key must be a string at line 3, column 3",
         ),
-        (&format!("```json\n{invoke}\n```"), "Line 1: expected a JSON object"),
-        (&format!("// Mine\n{invoke}"), "Line 1: expected a JSON object"),
+        (
+            &format!("```json\n{invoke}\n```"),
+            "Line 1: expected a JSON object, not “```json”. Remove",
+        ),
+        (
+            &format!("{invoke}\n// Mine"),
+            "Line 2: expected a JSON object, not “// Mine”. Remove comments",
+        ),
         ("[{:process 0 :type :invoke :f :read}", "Line 1: the list is not closed"),
         ("{:process 0 :type :invoke :f :txn :value []}", "unknown operation “txn”"),
         ("{:process :a :type :invoke :f :add :value 1}", "unknown operation “add”"),

@@ -4,6 +4,9 @@ use serde_json::{Deserializer, Map, Value};
 
 use super::{HistoryError, Reader};
 
+/// The most characters of a line that an error repeats.
+const QUOTED_MAX: usize = 20;
+
 impl Reader {
     /// Adds all entries of a JSON text.
     pub fn add_json(&mut self, text: &str) -> Result<(), HistoryError> {
@@ -13,6 +16,8 @@ impl Reader {
                 open_arrays += usize::from(first == '[');
                 open_arrays = open_arrays.saturating_sub(usize::from(first == ']'));
                 first.len_utf8()
+            } else if first != '{' {
+                return Err(stray_text(rest, line));
             } else {
                 let before = &text[..text.trim_end().len() - rest.len()];
                 let (fields, length) =
@@ -36,6 +41,15 @@ fn object(text: &str) -> serde_json::Result<(Map<String, Value>, usize)> {
     let mut objects = Deserializer::from_str(text).into_iter();
     let fields = objects.next().expect("the text does not begin with white space")?;
     Ok((fields, objects.byte_offset()))
+}
+
+/// The error for text between the entries, which is often left from a chat or a document.
+fn stray_text(text: &str, line: usize) -> HistoryError {
+    let found: String = text.chars().take_while(|ch| !ch.is_control()).take(QUOTED_MAX).collect();
+    let reason = format!(
+        "expected a JSON object, not “{found}”. Remove comments, Markdown fences and other text"
+    );
+    HistoryError::Invalid { line, reason }
 }
 
 /// The error for the entry that begins on this line, after this text.
