@@ -14,21 +14,13 @@ pub enum DecodeError {
     /// It has the byte order mark of UTF-16, but not its content.
     #[error("The file is marked as UTF-16, but is damaged: save it as UTF-8")]
     InvalidUtf16,
-    /// It begins with zero bytes, as wide encodings and binary files do.
-    #[error(
-        "The file is not UTF-8. It has NUL bytes, as UTF-32 and UTF-16 without a byte order mark \
-         do: save it as UTF-8"
-    )]
-    ZeroBytes,
 }
 
 /// Reads the bytes of a file as text.
 pub fn decode(bytes: Vec<u8>) -> Result<String, DecodeError> {
-    match bytes[..] {
-        // These may be valid as UTF-8 or UTF-16, but would be read as nonsense.
-        [0, ..] | [_, 0, ..] | [0xff, 0xfe, 0, 0, ..] => Err(DecodeError::ZeroBytes),
-        [0xff, 0xfe, ..] => decode_utf16(&bytes[2..], u16::from_le_bytes),
-        [0xfe, 0xff, ..] => decode_utf16(&bytes[2..], u16::from_be_bytes),
+    match &bytes[..] {
+        [0xff, 0xfe, rest @ ..] => String::from_utf16le(rest).or(Err(DecodeError::InvalidUtf16)),
+        [0xfe, 0xff, rest @ ..] => String::from_utf16be(rest).or(Err(DecodeError::InvalidUtf16)),
         _ => {
             let text = String::from_utf8(bytes).map_err(|error| {
                 let valid = &error.as_bytes()[..error.utf8_error().valid_up_to()];
@@ -37,12 +29,6 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, DecodeError> {
             Ok(text.strip_prefix(BOM).map(str::to_owned).unwrap_or(text))
         }
     }
-}
-
-fn decode_utf16(bytes: &[u8], to_unit: fn([u8; 2]) -> u16) -> Result<String, DecodeError> {
-    let (pairs, []) = bytes.as_chunks() else { return Err(DecodeError::InvalidUtf16) };
-    let units: Vec<u16> = pairs.iter().copied().map(to_unit).collect();
-    String::from_utf16(&units).map_err(|_| DecodeError::InvalidUtf16)
 }
 
 /// Converts `\r\n` and `\r` to `\n`.
@@ -77,10 +63,7 @@ mod tests {
     #[test]
     fn refuses_other_encodings() {
         for (bytes, error) in [
-            (&b"a\0b\0"[..], DecodeError::ZeroBytes),
-            (b"\0a\0b", DecodeError::ZeroBytes),
-            (b"\xff\xfe\0\0a\0\0\0", DecodeError::ZeroBytes),
-            (b"\xff\xfea\0b", DecodeError::InvalidUtf16),
+            (&b"\xff\xfea\0b"[..], DecodeError::InvalidUtf16),
             (b"\xff\xfe\0\xd8", DecodeError::InvalidUtf16),
             (b"// \xef\xf0\xe8", DecodeError::NotUtf8 { line: 1 }),
         ] {
