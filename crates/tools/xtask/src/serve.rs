@@ -10,7 +10,7 @@ use std::sync::mpsc::{self, Receiver};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use notify::{Config, Event, EventKindMask, RecommendedWatcher, RecursiveMode, Watcher};
+use notify::{Config, Event, PollWatcher, RecursiveMode, Watcher};
 use page_server::{PageServer, Site};
 
 use self::backlog::{Backlog, Job};
@@ -18,8 +18,11 @@ use crate::shell::{Failure, TaskResult, file_error, root, target_folder, write};
 use crate::site::{Profile, ServedSite, module_path};
 use crate::tools;
 
-/// How often the loop looks for reported changes and finished jobs.
+/// How often it looks for changes and finished jobs.
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
+
+/// The files and folders from which the page is built.
+const SOURCES: [&str; 5] = ["crates", "web", "index.html", "Cargo.toml", "Cargo.lock"];
 
 /// The page that is served during the first build.
 const PLACEHOLDER: &str = r#"<!DOCTYPE html>
@@ -85,24 +88,21 @@ fn rebuild(site: &mut ServedSite, backlog: &mut Backlog) {
 }
 
 /// Reports each change of a source file, until the watcher is dropped.
-fn watch_sources(root: &Path) -> notify::Result<(RecommendedWatcher, Receiver<()>)> {
-    let folders = ["crates", "web"].map(|name| root.join(name));
-    let files = ["index.html", "Cargo.toml", "Cargo.lock"].map(|name| root.join(name));
-    let sources = [&folders[..], &files].concat();
+///
+/// It polls, because the system reports no changes on a network drive, on a drive of Windows in
+/// WSL, or in an emulated container.
+fn watch_sources(root: &Path) -> notify::Result<(PollWatcher, Receiver<()>)> {
     let (sender, changes) = mpsc::channel();
     let on_event = move |event: notify::Result<Event>| {
-        let Ok(event) = event else { return };
-        if event.paths.iter().any(|path| sources.iter().any(|source| path.starts_with(source))) {
+        // A path that cannot be read fails at every poll, and is no change.
+        if event.is_ok() {
             _ = sender.send(());
         }
     };
-    // A build reads the sources, which must not count as a change.
-    let config = Config::default().with_event_kinds(EventKindMask::CORE);
-    let mut watcher = RecommendedWatcher::new(on_event, config)?;
-    // An editor may replace a file, which would end a watch on the file itself.
-    watcher.watch(root, RecursiveMode::NonRecursive)?;
-    for folder in &folders {
-        watcher.watch(folder, RecursiveMode::Recursive)?;
+    let config = Config::default().with_poll_interval(POLL_INTERVAL);
+    let mut watcher = PollWatcher::new(on_event, config)?;
+    for source in SOURCES {
+        watcher.watch(&root.join(source), RecursiveMode::Recursive)?;
     }
     Ok((watcher, changes))
 }
@@ -113,16 +113,30 @@ mod tests {
 
     use super::*;
 
-    #[test]
-    fn deleted_source_is_a_change() {
-        let root = std::env::temp_dir().join(format!("synod-watch-{}", std::process::id()));
+    /// Asserts that this change to a checkout is reported.
+    fn assert_reported(name: &str, change: fn(&Path) -> std::io::Result<()>) {
+        let root = std::env::temp_dir().join(format!("synod-{name}-{}", std::process::id()));
         for folder in ["crates", "web/src"] {
             fs::create_dir_all(root.join(folder)).unwrap();
         }
-        fs::write(root.join("web/src/main.rs"), "").unwrap();
-        let (_watcher, changes) = watch_sources(&root.canonicalize().unwrap()).unwrap();
-        fs::remove_file(root.join("web/src/main.rs")).unwrap();
+        for file in ["web/src/main.rs", "index.html", "Cargo.toml", "Cargo.lock"] {
+            fs::write(root.join(file), "").unwrap();
+        }
+        fs::hard_link(root.join("web/src/main.rs"), root.join("other-name")).unwrap();
+        let (_watcher, changes) = watch_sources(&root).unwrap();
+        change(&root).unwrap();
         assert_eq!(changes.recv_timeout(Duration::from_mins(1)), Ok(()));
         drop(fs::remove_dir_all(&root));
+    }
+
+    #[test]
+    fn deleted_source_is_a_change() {
+        assert_reported("deleted", |root| fs::remove_file(root.join("web/src/main.rs")));
+    }
+
+    /// As on a network drive, the system reports nothing for the source's folder.
+    #[test]
+    fn write_without_event_is_a_change() {
+        assert_reported("written", |root| fs::write(root.join("other-name"), "fn main() {}"));
     }
 }
