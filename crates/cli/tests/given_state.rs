@@ -48,6 +48,18 @@ fn reach_has_a_status_for_each_verdict() {
     }
 }
 
+/// An old entry can be safe with no later entry above it (Raft §5.4.2), so the challenge on Figure 8
+/// speaks of committing it. Whether a majority protects it depends on the other logs.
+#[test]
+fn majority_protects_old_entry_only_without_rival() {
+    for (logs, fate) in [("1 1, 1 1, 1", "safe"), ("1 1, 1 1, 1 2", "at-risk")] {
+        let file = format!("system = 'raft'\nconfig.logs = '{logs}'");
+        let report = synod(&["reach", "-", "--json"], &file).assert_status(0).json();
+        let entry = &report["entries"][1];
+        assert_eq!(json!([entry["index"], entry["term"], entry["fate"]]), json!([2, 1, fate]));
+    }
+}
+
 #[test]
 fn reach_has_the_fate_of_each_entry() {
     let file = "system = 'raft'\nconfig.logs = '1 2, 1 3 3, 1 3'";
