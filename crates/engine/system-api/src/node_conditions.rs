@@ -1,6 +1,7 @@
 //! Which conditions apply to which nodes, so that a script does not wait for ever without a warning.
 
 use crate::Config;
+use crate::script::AND;
 
 /// The conditions that a script can state about one kind of node.
 #[derive(Clone, Copy, Debug)]
@@ -20,7 +21,9 @@ pub(crate) fn is_known(config: &Config, state: &str) -> bool {
 
 /// Why a well-formed condition cannot mean what it says in this run, as a clause that follows “but”.
 pub fn condition_obstacle(config: &Config, condition: &str) -> Option<String> {
-    wrong_node(config, condition).or_else(|| config.system.condition_obstacle(config, condition))
+    condition.split(AND).find_map(|part| {
+        wrong_node(config, part).or_else(|| config.system.condition_obstacle(config, part))
+    })
 }
 
 /// The obstacle if the subject or the object of a condition is the wrong kind of node.

@@ -14,6 +14,9 @@ use crate::{Button, Cluster, CommandLine, Config, LeaderElection, Node, plain_ch
 /// Tests whether a condition holds after a step with these events.
 pub type Predicate = Rc<dyn Fn(&World<Cluster>, &[Event<Node>]) -> bool>;
 
+/// Joins conditions that have to hold at once.
+pub(crate) const AND: &str = " and ";
+
 /// What a script waits for.
 #[derive(Clone)]
 pub enum Condition {
@@ -25,6 +28,8 @@ pub enum Condition {
     NodeValue(NodeId, String),
     /// A condition that only this system has.
     Custom(Predicate),
+    /// All of these hold after the same step: `c1 acts and c2 acts`.
+    All(Vec<Self>),
 }
 
 impl fmt::Debug for Condition {
@@ -36,6 +41,16 @@ impl fmt::Debug for Condition {
 impl Condition {
     /// Parses a condition such as `s1 accepted x`. It must have the shape of a known example.
     pub(super) fn parse(config: &Config, text: &str) -> Result<Self, String> {
+        // The whole text comes first, because the word may be data, or a system's own syntax.
+        let whole = Self::parse_one(config, text);
+        if whole.is_ok() || !text.contains(AND) {
+            return whole;
+        }
+        let parts = text.split(AND).map(|part| Self::parse_one(config, part));
+        parts.collect::<Result<_, _>>().map(Self::All)
+    }
+
+    fn parse_one(config: &Config, text: &str) -> Result<Self, String> {
         Self::parse_plain(config, text).or_else(|error| Self::of_leader(config, text).ok_or(error))
     }
 
@@ -83,6 +98,7 @@ impl Condition {
                 })
             }
             Self::Custom(test) => test(world, events),
+            Self::All(parts) => parts.iter().all(|part| part.holds(world, events)),
         }
     }
 }
