@@ -18,7 +18,7 @@ fn pick<T: Clone>(rng: &mut Rng, items: &[T]) -> Option<T> {
 }
 
 /// A command that the page offers.
-fn random_command(sim: &Simulation, rng: &mut Rng) -> Option<String> {
+pub(crate) fn random_command(sim: &Simulation, rng: &mut Rng) -> Option<String> {
     let whiteboard = sim.whiteboard();
     let world = whiteboard.world();
     let (node, is_up) =
