@@ -102,3 +102,18 @@ fn captions_of_a_counterexample_tell_the_vote() {
     let script = playback::captioned_scenario(sim.0.timeline()).unwrap().script;
     assert!(script.iter().any(|action| action.caption.contains(" votes for s")), "{script:#?}");
 }
+
+#[test]
+#[ignore = "slow: explores many states"]
+fn counterexample_ends_on_its_harm_and_quotes_no_removed_rule() {
+    for fields in ["paxos,prepare-not-promised", "paxos,reports-ignored", "raft,second-vote"] {
+        let found = counterexample(fields);
+        let sim = crate::harness::Sim::open(&found.run(&request(fields).system));
+        let script = playback::captioned_scenario(sim.0.timeline()).unwrap().script;
+        let harm = format!("“{}” is violated: {}.", found.invariant, found.evidence);
+        let last = script.last().unwrap();
+        assert!(last.scripted_stop && last.caption.ends_with(&harm), "{}", last.caption);
+        // The reasons of the correct protocol cite their section.
+        assert!(script.iter().all(|action| !action.caption.contains('§')), "{script:#?}");
+    }
+}

@@ -1,9 +1,10 @@
 //! Turns a run scheduled by hand, or found by a model check, into a scenario with captions.
 
 use run_format::check::ACTIONS_MAX;
-use run_format::{Action, SavedRun, Trigger};
+use run_format::{Action, Expect, SavedRun, Trigger};
 use sim::{Event, World};
 use system_api::{Cluster, Node, note_text};
+use verify::Violation;
 use view_model::Weight;
 
 use crate::input::control::OpensAt;
@@ -40,10 +41,27 @@ pub fn captioned_scenario(timeline: &Timeline) -> Result<SavedRun, Refused> {
         let command = &saved.interventions[done - 1].command;
         script.push(Action { scripted_stop: true, ..Action::new(trigger, command, &caption) });
     }
+    let violations = replay.run().violations();
+    let expected = violations.iter().rfind(|violation| {
+        matches!(&saved.expect, Some(Expect::Violates(name)) if name == violation.invariant.name)
+    });
+    // A counterexample ends with the step that does the harm.
+    if let Some((last, violation)) = script.last_mut().zip(expected) {
+        last.caption = with_harm(&last.caption, violation);
+    }
     if ACTIONS_MAX < script.len() {
         return Err(Refused("This run has too many steps for a scenario".to_owned()));
     }
     Ok(SavedRun { script, interventions: Vec::new(), ..saved })
+}
+
+/// The harm, after the caption of its step if there is room for both.
+fn with_harm(caption: &str, violation: &Violation) -> String {
+    let evidence = violation.message.as_str().trim_end_matches('.');
+    let harm = format!("“{}” is violated: {evidence}.", violation.invariant.name);
+    let both = format!("{caption} {harm}");
+    let text = if both.chars().count() <= CAPTION_MAX { both } else { harm };
+    text.chars().take(CAPTION_MAX).collect()
 }
 
 /// The most important note among the events of a step, with its rule. Of several key events it is the
@@ -58,5 +76,11 @@ fn main_note(world: &World<Cluster>, events: &[Event<Node>]) -> Option<String> {
         if is_better { next } else { best }
     })?;
     let text = format!("{} {}", world.name(node), sentence.text);
-    Some(if sentence.rule.is_empty() { text } else { format!("{text} {}", sentence.rule) })
+    // A reason speaks of the correct protocol, and what a bug has removed makes others false too.
+    let is_true = sentence.shows_bug || world.config().settings.bug().is_none();
+    Some(if is_true && !sentence.rule.is_empty() {
+        format!("{text} {}", sentence.rule)
+    } else {
+        text
+    })
 }
