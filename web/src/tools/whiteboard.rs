@@ -19,7 +19,7 @@ use run_format::SavedRun;
 use scene::ActorId;
 use system_api::whiteboard::{Hearers, LateMessage, Offer, Options, move_text};
 use system_api::whiteboard::{NodeId, NodeSet};
-use view_model::{Frame, Selection, Sentence, Verbs};
+use view_model::{Frame, Selection, Sentence};
 
 use crate::base::ByAddress;
 use crate::features::caption::CaptionText;
@@ -259,7 +259,7 @@ impl Draft {
 
     /// The error is a message for the user.
     fn command(&self, pane: &Pane) -> Result<String, String> {
-        let mut act = Verbs::fill(&self.offer.command, &self.text)?;
+        let mut act = pane.run.simulation.faults().request(&self.offer.command, &self.text)?;
         if let Some(index) = self.up_to {
             act = format!("{act} up to {index}");
         }

@@ -21,19 +21,28 @@ impl Verbs {
         if !has_key && !has_value {
             return Ok(command.to_owned());
         }
-        // A console would take these for syntax, such as the start of a second command.
-        if text.contains([';', '|', '&', '#', '{', '}', '"', '\'', '\\']) {
-            return Err("Leave out quotes and the signs ; | & # { } \\");
-        }
+        Self::check_signs(text)?;
         let spaced = if has_key { text.replacen('=', " ", 1) } else { text.to_owned() };
         let words: Vec<&str> = spaced.split_whitespace().collect();
         match words[..] {
             [value] if !has_key => Ok(command.replace("{value}", value)),
             [key] if !has_value => Ok(command.replace("{key}", key)),
-            [key, value] if has_key => Ok(command.replace("{key}", key).replace("{value}", value)),
+            // Without the sign, two words such as `del x` may be meant as a command.
+            [key, value] if has_key && (text.contains('=') || value.parse::<i64>().is_ok()) => {
+                Ok(command.replace("{key}", key).replace("{value}", value))
+            }
             _ if has_key => Err("Enter “key = value”, with one word on each side"),
             _ => Err("Enter one word"),
         }
+    }
+
+    /// Refuses what a console would take for syntax, such as the start of a second command. The error
+    /// is a message for the user.
+    pub fn check_signs(text: &str) -> Result<(), &'static str> {
+        if text.contains([';', '|', '&', '#', '{', '}', '"', '\'', '\\']) {
+            return Err("Leave out quotes and the signs ; | & # { } \\");
+        }
+        Ok(())
     }
 }
 
@@ -47,7 +56,7 @@ mod tests {
             assert_eq!(Verbs::fill("put {key} {value}", text).unwrap(), "put x 7");
             assert_eq!(Verbs::fill("get {key}", text).unwrap(), "get x");
         }
-        for text in ["", "x", "x = 7 8", "x = 7;heal", "{value} = 1"] {
+        for text in ["", "x", "del x", "x = 7 8", "x = 7;heal", "{value} = 1"] {
             assert!(Verbs::fill("put {key} {value}", text).is_err(), "{text}");
         }
     }

@@ -38,10 +38,12 @@ impl FaultIntent {
                 }
                 session.runs.active.command_error = result.err();
             }
-            Self::Verb { command, text } => match view_model::Verbs::fill(&command, &text) {
-                Ok(command) => Self::SendCommand(command).apply(session, fx),
-                Err(error) => session.runs.active.command_error = Some(error.to_owned()),
-            },
+            Self::Verb { command, text } => {
+                match session.runs.active.run.simulation.faults().request(&command, &text) {
+                    Ok(command) => Self::SendCommand(command).apply(session, fx),
+                    Err(error) => session.runs.active.command_error = Some(error.to_owned()),
+                }
+            }
             Self::Partition(names) => PartitionEdit::Split(names).apply(session, fx),
             Self::HealWall(client) => heal_wall(client, session, fx),
             Self::AddCandidate => session.add_candidate(fx),

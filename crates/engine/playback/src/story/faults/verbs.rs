@@ -3,7 +3,7 @@
 use protocol::{NodeId, NodeSet};
 use scene::ActorId;
 use sim::Step;
-use system_api::{Playground, Role, menu_action, plain_choice};
+use system_api::{Button, Playground, Role, menu_action, plain_choice};
 use view_model::{MenuAction, Verbs};
 
 use super::Faults;
@@ -45,6 +45,49 @@ impl Faults<'_> {
         }
         let has_field = actions.iter().any(|action| action.command.contains('{'));
         Verbs { actions, example: has_field.then_some(example), obstacle: None }
+    }
+
+    /// The command of a button, such as `c1 put {key} {value}`, with the text of its field. A text
+    /// that is a request itself, such as `get x`, is sent in its place. The error is a message for the
+    /// user.
+    pub fn request(&self, command: &str, text: &str) -> Result<String, &'static str> {
+        let Some(typed) = self.typed_request(text).filter(|_| command.contains('{')) else {
+            return Verbs::fill(command, text);
+        };
+        Verbs::check_signs(text)?;
+        let (client, _) = command.split_once(' ').expect("a request begins with its client");
+        // What follows the placeholders names the server.
+        let (_, mut target) = command.rsplit_once('}').expect("a placeholder is closed");
+        if typed.contains(" to ") {
+            target = "";
+        }
+        Ok(format!("{client} {typed}{target}"))
+    }
+
+    /// The request that a text is, if it begins with one of the system's verbs or a button's label.
+    fn typed_request(&self, text: &str) -> Option<String> {
+        let command_line = self.world.config().system.spec().command_line?;
+        let (word, rest) = text.trim().split_once(char::is_whitespace)?;
+        // In `get = 7`, it is a key.
+        if rest.trim_start().starts_with('=') {
+            return None;
+        }
+        let is_word = |name: &str| name.eq_ignore_ascii_case(word);
+        let mut buttons = command_line.buttons().iter().filter(|button| !button.is_in_menu());
+        let named = buttons.find(|button| {
+            is_word(button.verb()) || button.first.is_some_and(|first| is_word(first.label))
+        });
+        // A button also takes `put x = 7`, which a console does not.
+        if let Some(button) = named
+            && !rest.trim_start().starts_with('-')
+            && let Ok(filled) = Verbs::fill(button.command, rest)
+        {
+            return Some(filled);
+        }
+        let examples = command_line.examples().iter();
+        let mut verbs = examples.filter_map(|(example, _)| example.split(' ').next());
+        let verb = named.map(Button::verb).or_else(|| verbs.find(|verb| is_word(verb)))?;
+        Some(format!("{verb} {}", rest.trim()))
     }
 
     /// Each request gets another value, so that the picture can tell them apart.
