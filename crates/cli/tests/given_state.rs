@@ -31,7 +31,8 @@ fn reach_has_a_status_for_each_verdict() {
         ("raft", "logs = ['1', '2', '3']", "impossible", 1, true),
         ("raft", "logs = '1 2 3, 1 3 3'", "impossible", 1, false),
         ("raft", "logs = ['1', '2', '3'], spare = 1", "unknown", 2, true),
-        ("paxos", "accepted = ['1 x', '2 x', '3 y']", "possible", 0, true),
+        ("paxos", "accepted = '1.1 x, 2.1 x, 3.1 y'", "possible", 0, true),
+        ("paxos", "accepted = ['1 x', '2 x', '3 y']", "impossible", 1, true),
         ("paxos", "accepted = ['1 x', '1 y']", "impossible", 1, false),
         ("paxos", "accepted = ['1 x', '1 y'], bug = 'ballots-collide'", "unknown", 2, false),
     ] {

@@ -7,8 +7,8 @@
 //! manual, and only one meaning.
 
 use catalog::playground::given;
-use run_format::FileError;
 use run_format::given::EMPTY_ROW;
+use run_format::{FileError, SavedRun};
 use serde_json::{Value, json};
 
 use super::in_process::{linked_runs, play};
@@ -19,6 +19,17 @@ pub(super) const GIVEN_STATES_7D0A0F5B: &str = include_str!("7d0a0f5b-given-stat
 
 /// Its file now means three servers, as its author meant it. Its link still has four.
 pub(super) const TRAILING_COMMA: &str = "given-trailing-comma";
+
+/// The rows as that release wrote them: a whole ballot had the proposer with which it is played.
+fn released_rows(run: &SavedRun) -> Vec<String> {
+    let as_released = |row: &str| match row.split_once(' ') {
+        Some((ballot, value)) if run.system == "paxos" && !ballot.contains('.') => {
+            format!("{ballot}.1 {value}")
+        }
+        Some(_) | None => row.to_owned(),
+    };
+    given::rows(run).into_iter().map(as_released).collect()
+}
 
 #[test]
 fn links_keep_their_digests_through_a_file() {
@@ -40,9 +51,9 @@ fn files_keep_their_rows_and_digests() {
         let file = text(fixture, "file");
         let runs = linked_runs(file);
         // `synod show` writes a dash for an empty row.
-        let rows = given::rows(&runs[0]).into_iter();
-        let rows: Vec<&str> =
-            rows.map(|row| if row.is_empty() { EMPTY_ROW } else { row }).collect();
+        let rows = released_rows(&runs[0]).into_iter();
+        let rows: Vec<String> =
+            rows.map(|row| if row.is_empty() { EMPTY_ROW.to_owned() } else { row }).collect();
         [json!([fixture["rows"], expected(fixture)]), json!([rows, play(file)])]
     });
 }
@@ -59,7 +70,7 @@ const CORRECTED: &[(&str, &str)] = &[
 fn other_files_are_read_rightly_or_have_a_question() {
     let others = fixtures(GIVEN_STATES_7D0A0F5B).filter(|fixture| fixture["in_manual"] == false);
     let read = |fixture: &Value| match run_format::file::read(text(fixture, "file")) {
-        Ok(run) => Some(given::rows(&run).join(", ")),
+        Ok(run) => Some(released_rows(&run).join(", ")),
         Err(FileError::Doubt { .. }) => None,
         Err(error) => panic!("{error}"),
     };

@@ -97,11 +97,9 @@ fn proposal(ballot: &str, value: &str) -> Result<String, String> {
     if value != bare || value.contains(|sign| ",;|()[]{}`\"".contains(sign)) {
         return Err(format!("The value “{value}” has punctuation; enter it without"));
     }
-    if is_ballot(ballot) {
+    // A whole number stays one, because it says that no ballot lies between it and the next.
+    if is_ballot(ballot) || is_number(ballot) {
         Ok(format!("{ballot} {value}"))
-    } else if is_number(ballot) {
-        // Plain ballots are ordered by their rounds alone, so one proposer will do.
-        Ok(format!("{ballot}.1 {value}"))
     } else {
         Err(format!("“{ballot}” is no ballot. {ONLY_ACCEPTED}"))
     }

@@ -66,17 +66,20 @@ fn reads_logs() {
 
 #[test]
 fn reads_acceptors() {
+    for text in
+        ["7.1 X=5, -, 9.1 y", "7.1\tX=5\n\t\n9.1\ty", "A3: (9.1, y)\nA1: ⟨7.1, X=5⟩\nA2: none"]
+    {
+        assert_reads(Acceptors, text, &["7.1 X=5", "-", "9.1 y"]);
+    }
     for text in [
-        "7.1 X=5, -, 9.1 y",
+        "7 X=5, -, 9 y",
         "7 X=5\n⊥\n9 y",
-        "7.1\tX=5\n\t\n9.1\ty",
-        "A3: (9, y)\nA1: ⟨7.1, X=5⟩\nA2: none",
         "Acceptor\tBallot\tValue\n1\t7\tX=5\n2\t\t\n3\t9\ty",
         "| | Accepted |\n|-|-|\n| A1 | (7, X=5) |\n| A2 | - |\n| A3 | 9 y |",
         "| Acceptor | Value | Ballot |\n|-|-|-|\n| A1 | X=5 | 7 |\n| A2 | | |\n| A3 | y | 9 |",
         "a1 7:X=5\na2: (0, ⊥)\na3: (9, \"y\")",
     ] {
-        assert_reads(Acceptors, text, &["7.1 X=5", "-", "9.1 y"]);
+        assert_reads(Acceptors, text, &["7 X=5", "-", "9 y"]);
     }
 }
 
@@ -122,7 +125,7 @@ fn question_names_its_line_and_yes_settles_it() {
         (Logs, "s1: 1:1 2:1 3:2\ns2: 1:1 2:1\ns3: 1:1", 0, "index:term", "1 1 2, 1 1, 1"),
         (Logs, "index: 1 2 3\nS1:    1   2", 1, "empty cell", "1 2"),
         (Logs, "| Server | Log | commitIndex |\n|-|-|-|\n| S1 | 1 1 | 2 |", 2, "“commitindex”", "1 1"),
-        (Acceptors, "Acceptor,Promised,Ballot,Value\nA1,3,2,x", 1, "“promised”", "2.1 x"),
+        (Acceptors, "Acceptor,Promised,Ballot,Value\nA1,3,2,x", 1, "“promised”", "2 x"),
     ];
     for (notation, text, line, question, rows) in cases {
         let doubt = read(notation, text).expect_err(text);

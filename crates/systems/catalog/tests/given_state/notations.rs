@@ -19,7 +19,8 @@ fn random_state(notation: Notation, rng: &mut Rng) -> (Vec<Vec<String>>, Vec<Str
             let round = rng.between(1, 12);
             let value = rng.choose(["x", "Y", "5", "x=5", "a", "v1"]);
             let ballot = if is_short { round.to_string() } else { format!("{round}.1") };
-            return (vec![ballot, value.to_owned()], format!("{round}.1 {value}"));
+            let stored = format!("{ballot} {value}");
+            return (vec![ballot, value.to_owned()], stored);
         }
         let mut terms: Vec<String> =
             (0..rng.between(1, 4)).map(|_| rng.between(1, 4).to_string()).collect();

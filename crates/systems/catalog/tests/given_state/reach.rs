@@ -81,6 +81,7 @@ fn verdicts_are_worded_for_students() {
         ("raft", "logs = ['1', '2', '3'], spare = 1"),
         ("raft", "logs = '1 2 3, 1 3 3', bug = 'half-quorum'"),
         ("paxos", "accepted = ['1 x', '2 x', '3 y']"),
+        ("paxos", "accepted = '1.1 x, 2.1 x, 3.1 y'"),
         ("paxos", "accepted = '3.1 x, 3.1 x, 4.5 x, 4.5 x, 4.5 x'"),
         ("paxos", "accepted = '1.1 x, 2.3 y, 2.1 x'"),
         ("paxos", "accepted = '1.1 x, 2.1 y, -', phase2-quorum = 1"),

@@ -67,13 +67,21 @@ pub(crate) fn read(
     Ok(accepted)
 }
 
-/// Reads `2.1 x`. An error continues the name of the acceptor.
+/// Whether all given ballots are whole numbers, as in an exam that counts them 1, 2, 3.
+pub(crate) fn has_whole_ballots(config: &Config) -> bool {
+    let rows = stored_rows(config.settings.text(GIVEN.key()));
+    rows.iter().filter_map(|row| row.split_once(' ')).all(|(ballot, _)| !ballot.contains('.'))
+}
+
+/// Reads `2.1 x` or `2 x`. An error continues the name of the acceptor.
 fn parse_proposal(text: &str) -> Result<Proposal, String> {
     let Some((ballot, value)) = text.split_once(' ') else {
         return Err(format!("has “{text}”; enter a ballot and a value, such as 2.1 x"));
     };
+    // Whole ballots are ordered by their rounds alone, so one proposer will do.
+    let numbered = if ballot.contains('.') { ballot.to_owned() } else { format!("{ballot}.1") };
     let ballot =
-        parse_ballot(ballot).map_err(|advice| format!("has the ballot “{ballot}”; {advice}"))?;
+        parse_ballot(&numbered).map_err(|advice| format!("has the ballot “{ballot}”; {advice}"))?;
     let value =
         value.trim().parse().map_err(|error| format!("has the value “{value}”, which {error}"))?;
     Ok(Proposal { ballot, value })

@@ -31,13 +31,22 @@ pub(crate) fn verdict(config: &Config) -> Verdict {
         Err(Failure::Impossible) => return Verdict::Impossible(reason::explain(problem, config)),
         Err(Failure::Limit) => return Verdict::beyond_limit(STATES_MAX),
     };
-    // An exam that numbers its ballots 1, 2, 3 has none between them, just as a single proposer.
-    let is_whole = goal.iter().flatten().all(|held| held.ballot.proposer.0 == 0);
-    let fewest = if is_whole { 1 } else { 2 };
+    let has_one_proposer = goal.iter().flatten().all(|held| held.ballot.proposer.0 == 0);
+    let fewest = if has_one_proposer { 1 } else { 2 };
     // Each further proposer is one more row of the figure.
     if let Some(fewer) = (fewest..=PROPOSERS_MAX).find_map(|count| problem.solve(Some(count)).ok())
     {
         rounds = fewer;
+    }
+    // No ballot lies between two whole numbers, just as between those of a single proposer.
+    if given::has_whole_ballots(config) {
+        match problem.solve(Some(1)) {
+            Ok(_) => {}
+            Err(Failure::Impossible) => {
+                return Verdict::Impossible(reason::needs_ballot_between(&rounds, config));
+            }
+            Err(Failure::Limit) => return Verdict::beyond_limit(STATES_MAX),
+        }
     }
     let mut ballots = rounds.iter().map(|round| round.proposal.ballot);
     if let Some(ballot) = ballots.find(|ballot| PROPOSERS_MAX <= ballot.proposer.0) {
@@ -50,17 +59,7 @@ pub(crate) fn verdict(config: &Config) -> Verdict {
             number_word(PROPOSERS_MAX.into())
         ));
     }
-    let summary = if is_whole && problem.solve(Some(1)) == Err(Failure::Impossible) {
-        let between =
-            rounds.iter().map(|round| round.proposal.ballot).find(|it| it.proposer.0 != 0);
-        let ballot = between.expect("the first proposer alone has too few numbers");
-        format!(
-            "With whole numbers as ballots it cannot occur: it needs one in between, such as {ballot}."
-        )
-    } else {
-        summary(&rounds, &goal)
-    };
-    scenario::play(&rounds, problem, config, summary)
+    scenario::play(&rounds, problem, config, summary(&rounds, &goal))
 }
 
 fn summary(rounds: &[Round], goal: &[Option<Proposal>]) -> String {

@@ -3,7 +3,7 @@
 use paxos::{Ballot, Proposal};
 use system_api::{Config, enumeration, number_word};
 
-use super::search::{Failure, NUMBER_MAX, Problem};
+use super::search::{Failure, NUMBER_MAX, Problem, Round};
 use crate::system::core_config;
 
 /// The first ballot that finds no quorum for its value, what its quorums would report, and why no
@@ -43,6 +43,21 @@ pub(super) fn explain(problem: Problem<'_>, config: &Config) -> String {
         enumeration(&reports, "and"),
         enumeration(&values(deciding.iter().map(|(held, _)| *held)), "or"),
         why_no_unseen_ballot(Problem { goal: &up_to(ballot), quorum }, &value.to_string()),
+    )
+}
+
+/// Why whole ballots cannot occur that would have this history if there were others between them.
+pub(super) fn needs_ballot_between(rounds: &[Round], config: &Config) -> String {
+    let acceptors: Vec<_> = core_config(config).acceptors.iter().collect();
+    let acceptance = |round: &Round| {
+        let Proposal { ballot, value } = round.proposal;
+        let names = config.roster.names(round.acceptors.iter().map(|index| acceptors[*index]));
+        format!("{names} would accept {value} in {ballot}")
+    };
+    let history: Vec<String> = rounds.iter().map(acceptance).collect();
+    format!(
+        "They need a further ballot, and no whole number is free for it. If ballots had proposers, they could occur: {}.",
+        enumeration(&history, "and")
     )
 }
 
