@@ -346,6 +346,16 @@ impl<S: Fuzzable> Driver<S> {
 
     /// Records an expected stall, or returns an unexpected one.
     fn handle_stall(&mut self, check: &LivenessCheck<S>) -> Option<FuzzFailure> {
+        // Nobody has asked for work, so there is no stall to diagnose.
+        let config = self.run.world().config();
+        if S::nodes(config) == S::servers(config) {
+            if self.stalls.is_empty() {
+                let reason = "The run has no client that could send a request.".to_owned();
+                let at = check.deadline;
+                self.stalls.push(Excuse { invariant: PROGRESS, stall: None, reason, at });
+            }
+            return None;
+        }
         let Some(Diagnosis { stall, excuse }) = check.excuse(self.run.world()) else {
             self.saved.until_us = check.deadline.0;
             return Some(check.failure(self.run.world()));
