@@ -208,6 +208,12 @@ fn recent_global_of_node_is_refused_and_no_error() {
 }
 
 #[test]
+fn feature_test_takes_the_way_without_a_missing_global() {
+    let text = "console.log(typeof Blob === 'undefined' ? 'abc'.length : new Blob(['abc']).size);";
+    assert_eq!(Program::read(String::new(), text).simulate(), ["3"]);
+}
+
+#[test]
 fn super_in_a_field_is_refused() {
     let text = "class A { f() {} }\nclass B extends A { g = () => super.f(); }";
     let lines = Program::read(String::new(), text).simulate();

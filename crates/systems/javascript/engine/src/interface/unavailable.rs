@@ -8,19 +8,19 @@ use crate::native::{Native, function, key, key_text, method, methods, object, pu
 use crate::text::{printable, quoted};
 
 /// Globals of Node.js, and those of the language that expose the garbage collector or threads.
-const GLOBALS: &str = "AbortController AbortSignal Atomics Blob BroadcastChannel \
-    ByteLengthQueuingStrategy CompressionStream CountQueuingStrategy Crypto CryptoKey CustomEvent \
-    DOMException DecompressionStream Event EventTarget File FinalizationRegistry FormData Headers \
-    Intl MessageChannel MessageEvent MessagePort Performance PerformanceEntry PerformanceMark \
-    PerformanceMeasure PerformanceObserver ReadableStream ReadableStreamDefaultReader Request \
-    Response SharedArrayBuffer SubtleCrypto TextDecoderStream TextEncoderStream TransformStream URL \
-    URLSearchParams WeakRef WebAssembly WebSocket WritableStream WritableStreamDefaultWriter fetch";
+const GLOBALS: &str = "AbortController Atomics EventTarget FinalizationRegistry Intl \
+    SharedArrayBuffer URL WeakRef WebAssembly WebSocket fetch";
 
-/// Globals that Node.js has gained since version 20. They stay undefined, because a program that
-/// tests for one has a way without it.
-const RECENT_GLOBALS: &str = "AsyncDisposableStack CloseEvent DisposableStack ErrorEvent Navigator \
-    QuotaExceededError Storage SuppressedError Temporal URLPattern localStorage navigator \
-    sessionStorage";
+/// The other globals of Node.js. They stay undefined, because a program that tests for one has a way
+/// without it.
+const UNDEFINED_GLOBALS: &str = "AbortSignal AsyncDisposableStack Blob BroadcastChannel \
+    ByteLengthQueuingStrategy CloseEvent CompressionStream CountQueuingStrategy Crypto CryptoKey \
+    CustomEvent DOMException DecompressionStream DisposableStack ErrorEvent Event File FormData \
+    Headers MessageChannel MessageEvent MessagePort Navigator Performance PerformanceEntry \
+    PerformanceMark PerformanceMeasure PerformanceObserver QuotaExceededError ReadableStream \
+    ReadableStreamDefaultReader Request Response Storage SubtleCrypto SuppressedError Temporal \
+    TextDecoderStream TextEncoderStream TransformStream URLPattern URLSearchParams WritableStream \
+    WritableStreamDefaultWriter localStorage navigator sessionStorage";
 
 /// The modules of Node.js that reach beyond one process.
 const EXTERNAL_MODULES: &[&str] =
@@ -76,7 +76,7 @@ pub(crate) fn missing_global(message: &str) -> Option<String> {
     let name = message.strip_suffix(" is not defined")?;
     if matches!(name, "Deno" | "Bun") {
         Some(format!("{name} is not available in Synod; {DENO_ADVICE}"))
-    } else if RECENT_GLOBALS.split(' ').any(|it| it == name) {
+    } else if UNDEFINED_GLOBALS.split(' ').any(|it| it == name) {
         Some(format!("{name} is not available in Synod"))
     } else {
         None
