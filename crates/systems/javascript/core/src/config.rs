@@ -3,11 +3,12 @@
 use std::fmt;
 use std::rc::Rc;
 
+use javascript_wire::tokens::reads_standard_input;
 use protocol::{Digest, NodeId};
 
 use crate::client::ClientConfig;
 use crate::engine;
-use crate::maelstrom::{self, reads_standard_input};
+use crate::maelstrom;
 use crate::outline::Outline;
 use crate::problem::Problem;
 use crate::service::ServiceKind;

@@ -39,10 +39,11 @@ pub use client::{
 };
 pub use config::{Config, ElectionTimer, NoEngine, Source, server_name};
 pub use engine::{install_engine, list};
+pub use javascript_wire::tokens::reads_standard_input;
 pub use javascript_wire::{Failure, FailureKind, Location, ServerSet, Tone, listing};
 pub use json::{Json, printable};
 pub use log::Log;
-pub use maelstrom::{INIT_TIME, reads_standard_input};
+pub use maelstrom::INIT_TIME;
 pub use message::{Message, Verdict};
 pub use names::kind_name;
 pub use node::Node;

@@ -4,10 +4,10 @@
 //! text.
 
 use javascript_wire::Location;
+use javascript_wire::tokens::{Token, tokens};
 use protocol::Micros;
 
 use crate::message::Message;
-use crate::outline::{Token, tokens};
 use crate::service::ServiceKind;
 
 /// The time that a server has to answer `init`.
@@ -19,13 +19,6 @@ pub(crate) const INIT_OK: &str = "init_ok";
 /// That message, from the line that answered `init`.
 pub(crate) fn init_ok(location: Option<Location>) -> Message {
     Message::sent_as(&format!(r#"{{"type":"{INIT_OK}"}}"#), None, location)
-}
-
-/// Whether a file appears to read standard input, as a program for Maelstrom does.
-pub fn reads_standard_input(text: &str) -> bool {
-    tokens(text).any(|token| {
-        matches!(token, Token::Word("stdin" | "openStdin" | "createInterface" | "createReadStream"))
-    })
 }
 
 /// The services that a program names in a string. One that computes a name may need any.
@@ -42,6 +35,8 @@ pub(crate) fn services(files: &[(String, String)]) -> Vec<ServiceKind> {
 
 #[cfg(test)]
 mod tests {
+    use javascript_wire::tokens::reads_standard_input;
+
     use super::*;
 
     #[test]

@@ -2,6 +2,8 @@
 //!
 //! It is a guess from single tokens, without a parser. Comments never affect it.
 
+use javascript_wire::tokens::{Token, tokens};
+
 use crate::limits;
 use crate::message::{Message, is_heartbeat_type};
 use crate::names::{kind_list, kind_name};
@@ -20,13 +22,6 @@ pub struct Outline {
     pub grants_votes: bool,
     /// Whether it calls `node.show`.
     pub shows_state: bool,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Token<'a> {
-    Word(&'a str),
-    Text(&'a str),
-    Symbol(char),
 }
 
 impl Outline {
@@ -72,37 +67,6 @@ pub fn essence(code: &str) -> String {
         Token::Symbol(symbol) => symbol.to_string(),
     };
     tokens(code).map(text).collect()
-}
-
-/// The tokens of a file. A string ends with its line at the latest, so that a quotation mark in a
-/// regular expression confuses only that line.
-pub(crate) fn tokens(mut rest: &str) -> impl Iterator<Item = Token<'_>> {
-    let is_in_word = |it: char| it.is_alphanumeric() || matches!(it, '_' | '$');
-    std::iter::from_fn(move || {
-        loop {
-            rest = rest.trim_start();
-            let end = match rest.get(..2) {
-                Some("//") => "\n",
-                Some("/*") => "*/",
-                _ => break,
-            };
-            rest = rest[2..].split_once(end).map_or("", |(_, after)| after);
-        }
-        let first = rest.chars().next()?;
-        let after = &rest[first.len_utf8()..];
-        let token;
-        (token, rest) = if matches!(first, '"' | '\'' | '`') {
-            let (text, after) = after.split_once([first, '\n']).unwrap_or((after, ""));
-            (Token::Text(text), after)
-        } else if is_in_word(first) {
-            let (word, after) =
-                rest.split_at(rest.find(|it| !is_in_word(it)).unwrap_or(rest.len()));
-            (Token::Word(word), after)
-        } else {
-            (Token::Symbol(first), after)
-        };
-        Some(token)
-    })
 }
 
 #[cfg(test)]

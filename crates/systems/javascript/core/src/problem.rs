@@ -8,6 +8,7 @@
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
+use javascript_wire::tokens::{Token, tokens};
 use javascript_wire::{Clocks, Failure, FailureKind, Location};
 use protocol::{Micros, NodeId};
 use serde_json::json;
@@ -17,7 +18,6 @@ use crate::client::{Operation, Request};
 use crate::config::{Config, NoEngine, Source, node_id, node_name};
 use crate::history::{Cause, History, Input, Start};
 use crate::names::{invariant_text, kind_name};
-use crate::outline::{Token, tokens};
 use crate::{Json, Values, engine, limits};
 
 /// The name of a problem's file in errors.

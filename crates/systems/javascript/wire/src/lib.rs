@@ -5,6 +5,7 @@
 
 pub mod limits;
 pub mod listing;
+pub mod tokens;
 
 use serde::{Deserialize, Serialize};
 
