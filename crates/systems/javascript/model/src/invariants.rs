@@ -26,7 +26,7 @@ use verify::ChangeSet;
 
 pub use self::health::Progress;
 pub(crate) use self::health::{Health, Healthy};
-pub use self::progress::ProgressWatch;
+pub use self::progress::{ProgressWatch, has_answered_nothing};
 pub(crate) use self::report_keys::REPORT;
 pub use self::report_keys::{COMPLETE_REPORT, ReportedKeys, required_keys};
 use crate::clients::config_of;

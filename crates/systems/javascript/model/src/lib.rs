@@ -31,8 +31,8 @@ pub use clients::WITH_VALUES;
 pub use conditions::condition_keys;
 pub use failure::{NO_ERRORS, ends_without_verdict, has_no_verdict};
 pub use invariants::{
-    COMPLETE_REPORT, Progress, ProgressWatch, ReportedKeys, invariant_names, liveness_names,
-    recovery_us, required_keys,
+    COMPLETE_REPORT, Progress, ProgressWatch, ReportedKeys, has_answered_nothing, invariant_names,
+    liveness_names, recovery_us, required_keys,
 };
 pub use javascript::Log;
 pub use javascript::problem::files as problem_files;

@@ -14,7 +14,7 @@ use view_model::format_duration;
 use super::calls::{completed, invoked, is_acknowledged_update};
 use super::health::{self, Health, Healthy, Progress};
 use crate::clients::{HEALTHY_DELAY, config_of};
-use crate::nodes::core_config;
+use crate::nodes::{answered_requests, core_config};
 
 /// Follows a run until its progress has been judged.
 #[derive(Clone, Debug, Default)]
@@ -129,6 +129,17 @@ impl ProgressWatch {
         };
         Obstacle { cause, remedy: "Add a goal to a schedule, add random runs".to_owned() }
     }
+}
+
+/// Whether a run demands that the workload's requests are answered, and none has been. Its
+/// invariants then hold only because they have had nothing to judge.
+pub fn has_answered_nothing(world: &World<Cluster>) -> bool {
+    let config = world.config();
+    let ClientConfig { workload, clients, requests, .. } = config_of(config);
+    // An election has no requests, and a problem says itself what it demands.
+    let has_requests =
+        !matches!(workload, Workload::Election | Workload::Custom) && clients > 0 && requests > 0;
+    has_requests && Progress::of(config) != Progress::Off && answered_requests(world) == 0
 }
 
 /// What keeps a run from judging progress.
