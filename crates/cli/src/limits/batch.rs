@@ -54,10 +54,19 @@ impl Jobs {
 
     /// The outcomes of all runs of a batch, with their indices.
     pub(crate) fn play(self, batch: &dyn Batch) -> Vec<(usize, Measurements)> {
-        let runs = batch.runs() as u64;
+        self.play_all(batch.runs(), |index| batch.play(index))
+    }
+
+    /// Plays this many runs with a progress report, and returns each outcome with its index.
+    pub(crate) fn play_all<T: Send>(
+        self,
+        runs: usize,
+        play: impl Fn(usize) -> T + Sync,
+    ) -> Vec<(usize, T)> {
+        let runs = runs as u64;
         code_time::plan_runs(runs);
         let (mut progress, mut outcomes) = (Progress::new(Some(runs)), Vec::new());
-        let play = |index| batch.play(usize::try_from(index).expect("a run index fits in usize"));
+        let play = |index| play(usize::try_from(index).expect("a run index fits in usize"));
         let ControlFlow::<std::convert::Infallible>::Continue(()) =
             self.for_each(0..runs, play, |outcome| {
                 outcomes.push((outcomes.len(), outcome));

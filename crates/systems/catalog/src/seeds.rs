@@ -1,12 +1,14 @@
 //! Repeats a run or a comparison with many seeds, to show how typical its metrics are.
 
+use playback::Simulation;
 use run_format::{SavedRun, file, pair};
 use scene::Window;
 use serde::{Deserialize, Serialize};
-use view_model::MetricRow;
+use view_model::{Frame, MetricRow};
 
 use crate::batch::{Batch, Measurements, Spread, Unit, column_and_seed};
-use crate::{metrics_at, open_valid};
+use crate::decks::seek_time;
+use crate::open_valid;
 
 /// One or two runs, each played to its `until_us` with the seeds from 1 on.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,6 +36,24 @@ pub struct MetricSpread {
     pub spread: Spread,
 }
 
+/// One run of [`Seeds`], at its end.
+#[expect(missing_debug_implementations, reason = "it holds a whole run")]
+pub struct PlayedSeed {
+    /// Its seed.
+    pub seed: u64,
+    /// The run.
+    pub simulation: Simulation,
+    /// Its last frame.
+    pub frame: Frame,
+}
+
+impl PlayedSeed {
+    /// Its metrics, for [`Seeds::spreads`].
+    pub fn measurements(&self) -> Measurements {
+        self.frame.metrics.rows().into_iter().map(|row| row.number).collect()
+    }
+}
+
 impl Seeds {
     /// Repeats these runs, which must be valid, with this many seeds.
     pub fn new(first: &SavedRun, second: Option<&SavedRun>, seeds: usize) -> Self {
@@ -56,6 +76,15 @@ impl Seeds {
         let SeedsRequest { file, seeds } = request;
         let (first, second) = (run_format::read(file)?, pair::second(file).transpose()?);
         Ok(Self::new(&first, second.as_ref(), *seeds))
+    }
+
+    /// Plays the run with this index in the batch.
+    pub fn play_to_end(&self, index: usize) -> PlayedSeed {
+        let (column, seed) = column_and_seed(index, self.runs.len());
+        let run = SavedRun { seed, ..self.runs[column].clone() };
+        let mut simulation = open_valid(&run);
+        seek_time(&mut simulation, run.until_us);
+        PlayedSeed { seed, frame: simulation.frame(Window::default()), simulation }
     }
 
     /// The metrics of each run over the finished seeds, without those that no seed measured.
@@ -82,9 +111,6 @@ impl Batch for Seeds {
     }
 
     fn play(&self, index: usize) -> Measurements {
-        let (column, seed) = column_and_seed(index, self.runs.len());
-        let run = SavedRun { seed, ..self.runs[column].clone() };
-        let metrics = metrics_at(&mut open_valid(&run), run.until_us);
-        metrics.rows().into_iter().map(|row| row.number).collect()
+        self.play_to_end(index).measurements()
     }
 }
