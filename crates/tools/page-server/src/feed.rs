@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use tiny_http::Request;
+use hyper::HeaderMap;
 
 /// The address of the script.
 pub(crate) const SCRIPT_PATH: &str = "feed.js";
@@ -35,11 +35,9 @@ pub(crate) fn with_script(page: &[u8]) -> Vec<u8> {
 
 /// Whether a request comes from the served page, or from no page at all. The data is private, and
 /// any site can make a browser send requests here, even under a name of its own.
-pub(crate) fn is_same_origin(request: &Request) -> bool {
-    let header = |name| {
-        let found = request.headers().iter().find(|header| header.field.equiv(name));
-        found.map(|header| header.value.as_str())
-    };
+pub(crate) fn is_same_origin(headers: &HeaderMap) -> bool {
+    // A header that is not ASCII must not pass for a missing one.
+    let header = |name| headers.get(name).map(|value| value.to_str().unwrap_or_default());
     let host = header("host").unwrap_or_default();
     // The port may be a forwarded one.
     let name =
@@ -51,8 +49,6 @@ pub(crate) fn is_same_origin(request: &Request) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use tiny_http::TestRequest;
-
     use super::*;
 
     #[test]
@@ -68,11 +64,13 @@ mod tests {
             ("Host: example.org:8080\nSec-Fetch-Site: same-origin", false),
             ("Host: localhost.example.org", false),
             ("Host: localhost:8080\nOrigin: http://localhost:8081", false),
+            ("Host: localhost:8080\nOrigin: http://zoë.example", false),
             ("Host: localhost:8080\nSec-Fetch-Site: same-site", false),
         ] {
-            let parsed = headers.lines().map(|line| line.parse().unwrap());
-            let request = parsed.fold(TestRequest::new(), TestRequest::with_header).into();
-            assert_eq!(is_same_origin(&request), is_accepted, "{headers}");
+            let pairs = headers.lines().map(|line| line.split_once(": ").unwrap());
+            let parsed = pairs
+                .map(|(name, value)| (name.parse().unwrap(), value.as_bytes().try_into().unwrap()));
+            assert_eq!(is_same_origin(&parsed.collect::<HeaderMap>()), is_accepted, "{headers}");
         }
     }
 

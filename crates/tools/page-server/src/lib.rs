@@ -5,19 +5,26 @@
 
 mod feed;
 
-use std::fmt;
-use std::io::Cursor;
-use std::net::{Ipv4Addr, SocketAddr};
+use std::convert::Infallible;
+use std::future::ready;
+use std::io;
+use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
 use std::path::{Component, Path, PathBuf};
 use std::thread;
 
+use http_body_util::Full;
+use hyper::body::Bytes;
+use hyper::header::{CONTENT_TYPE, HeaderValue, LOCATION};
+use hyper::server::conn::http1;
+use hyper::service::service_fn;
+use hyper::{Method, Request};
+use hyper_util::rt::TokioIo;
 use mime_guess::mime;
 use percent_encoding::percent_decode_str;
-use tiny_http::{Header, Method, Request, Server};
 
 pub use self::feed::Feed;
 
-type Response = tiny_http::Response<Cursor<Vec<u8>>>;
+type Response = hyper::Response<Vec<u8>>;
 
 const PORT: u16 = 8080;
 /// How many ports are tried if none is specified.
@@ -43,26 +50,27 @@ pub enum Site {
 }
 
 /// A server that is bound to its port.
+#[derive(Debug)]
 pub struct PageServer {
-    server: Server,
+    listener: TcpListener,
 }
 
 impl PageServer {
     /// Binds this port, or the first free one from 8080 on. The error is a message for the user.
     pub fn listen(port: Option<u16>) -> Result<Self, String> {
-        let bind = |port| Server::http((Ipv4Addr::LOCALHOST, port));
-        let server = if let Some(port) = port {
+        let bind = |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port));
+        let listener = if let Some(port) = port {
             bind(port).map_err(|error| format!("Cannot listen on port {port}: {error}"))
         } else {
             let free = (PORT..PORT + PORTS_TRIED).find_map(|port| bind(port).ok());
             free.ok_or(format!("No free port found from {PORT} upwards. Choose one with --port N"))
         };
-        Ok(Self { server: server? })
+        Ok(Self { listener: listener? })
     }
 
     /// The bound address.
     pub fn address(&self) -> SocketAddr {
-        self.server.server_addr().to_ip().expect("it listens on a TCP port")
+        self.listener.local_addr().expect("the listener is bound")
     }
 
     /// Serves this site until the process exits.
@@ -73,32 +81,36 @@ impl PageServer {
     /// Serves this site, and a feed if there is one, until the process exits.
     pub fn serve_with(&self, site: &Site, feed: Option<&Feed>) {
         thread::scope(|scope| {
-            for request in self.server.incoming_requests() {
-                scope.spawn(move || {
-                    let response = response_to(&request, site, feed);
-                    // A client may disconnect before the response.
-                    drop(request.respond(response));
-                });
+            // A response waits for the disk, so each connection has a thread of its own.
+            for stream in self.listener.incoming().flatten() {
+                // A client may disconnect before the response.
+                scope.spawn(move || drop(serve_connection(stream, site, feed)));
             }
         });
     }
 }
 
-impl fmt::Debug for PageServer {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("PageServer").field("address", &self.address()).finish()
-    }
+/// Answers the requests of one connection, until it is closed.
+fn serve_connection(stream: TcpStream, site: &Site, feed: Option<&Feed>) -> io::Result<()> {
+    let service = service_fn(|request| {
+        let response = response_to(&request, site, feed).map(Full::<Bytes>::from);
+        ready(Ok::<_, Infallible>(response))
+    });
+    stream.set_nonblocking(true)?;
+    tokio::runtime::Builder::new_current_thread().enable_io().build()?.block_on(async {
+        let stream = TokioIo::new(tokio::net::TcpStream::from_std(stream)?);
+        http1::Builder::new().serve_connection(stream, service).await.map_err(io::Error::other)
+    })
 }
 
-fn response_to(request: &Request, site: &Site, feed: Option<&Feed>) -> Response {
-    let url = request.url();
-    let (address, query) = url.split_at(url.find('?').unwrap_or(url.len()));
-    let (Method::Get | Method::Head, Some(path)) = (request.method(), relative_path(address))
+fn response_to<B>(request: &Request<B>, site: &Site, feed: Option<&Feed>) -> Response {
+    let address = request.uri().path();
+    let (&Method::GET | &Method::HEAD, Some(path)) = (request.method(), relative_path(address))
     else {
         return not_found();
     };
     match (feed, path.as_str(), site) {
-        (Some(_), feed::DATA_PATH, _) if !feed::is_same_origin(request) => {
+        (Some(_), feed::DATA_PATH, _) if !feed::is_same_origin(request.headers()) => {
             response(403, TEXT, "Only the page on localhost may read this.\n")
         }
         (Some(feed), feed::DATA_PATH, _) => response(200, "application/json", (feed.read)()),
@@ -112,6 +124,7 @@ fn response_to(request: &Request, site: &Site, feed: Option<&Feed>) -> Response 
             if file.is_dir() {
                 // The relative links of a folder's page need the slash.
                 if !address.ends_with('/') {
+                    let query = request.uri().query().map_or_default(|query| format!("?{query}"));
                     return redirect(&format!("{address}/{query}"));
                 }
                 file.push(INDEX);
@@ -147,10 +160,10 @@ fn file_response(file: &Path, body: Vec<u8>, feed: Option<&Feed>) -> Response {
 }
 
 fn redirect(url: &str) -> Response {
-    match Header::from_bytes("Location", url) {
-        Ok(location) => response(307, TEXT, "").with_header(location),
-        Err(()) => not_found(),
-    }
+    let Ok(location) = HeaderValue::from_str(url) else { return not_found() };
+    let mut response = response(307, TEXT, "");
+    response.headers_mut().insert(LOCATION, location);
+    response
 }
 
 fn not_found() -> Response {
@@ -158,31 +171,58 @@ fn not_found() -> Response {
 }
 
 fn response(status: u16, content_type: &str, body: impl Into<Vec<u8>>) -> Response {
-    // Chunks would hide the length of a download from the browser.
-    let mut response =
-        Response::from_data(body).with_status_code(status).with_chunked_threshold(usize::MAX);
-    for (name, value) in HEADERS.into_iter().chain([("Content-Type", content_type)]) {
-        response.add_header(Header::from_bytes(name, value).expect("our headers are ASCII"));
+    let mut response = hyper::Response::builder().status(status).header(CONTENT_TYPE, content_type);
+    for (name, value) in HEADERS {
+        response = response.header(name, value);
     }
-    response
+    response.body(body.into()).expect("our statuses and headers are valid")
 }
 
 #[cfg(test)]
 mod tests {
-    use tiny_http::TestRequest;
+    use std::io::Write;
 
     use super::*;
 
     fn get(site: &Site, address: &str) -> Response {
-        response_to(&TestRequest::new().with_path(address).into(), site, None)
+        response_to(&Request::get(address).body(()).unwrap(), site, None)
     }
 
     fn status(site: &Site, address: &str) -> u16 {
-        get(site, address).status_code().0
+        get(site, address).status().as_u16()
     }
 
     fn value_of(response: &Response, name: &'static str) -> String {
-        response.headers().iter().find(|header| header.field.equiv(name)).unwrap().value.to_string()
+        response.headers()[name].to_str().unwrap().to_owned()
+    }
+
+    /// The whole reply of a new server to a request for its page, with this further header.
+    fn reply(method: &str, header: &[u8]) -> String {
+        let server = PageServer::listen(Some(0)).unwrap();
+        let mut stream = TcpStream::connect(server.address()).unwrap();
+        thread::spawn(move || server.serve(&Site::Embedded(b"page")));
+        let start = format!("{method} / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n");
+        stream.write_all(&[start.as_bytes(), header, b"\r\n\r\n"].concat()).unwrap();
+        io::read_to_string(stream).unwrap()
+    }
+
+    /// All ports of a host share their cookies, so other programs decide what is in them.
+    #[test]
+    fn accepts_cookies_of_other_programs() {
+        let long = format!("Cookie: token={}", "x".repeat(50_000));
+        for cookie in ["Cookie: user=Zoë".as_bytes(), b"Cookie: user=Zo\xeb", long.as_bytes()] {
+            let reply = reply("GET", cookie);
+            assert!(
+                reply.starts_with("HTTP/1.1 200 OK") && reply.ends_with("\r\n\r\npage"),
+                "{reply}"
+            );
+        }
+    }
+
+    #[test]
+    fn head_has_length_but_no_body() {
+        let reply = reply("HEAD", b"Accept: */*");
+        assert!(reply.contains("content-length: 4\r\n") && reply.ends_with("\r\n\r\n"), "{reply}");
     }
 
     fn on_disk(path: &str) -> Site {
@@ -202,7 +242,7 @@ mod tests {
             absolute,
             "lib.rs",
             "/none",
-            "",
+            "*",
         ] {
             assert_eq!(status(&site, outside), 404, "{outside}");
         }
@@ -221,7 +261,7 @@ mod tests {
     #[test]
     fn serves_embedded_page_at_root_only() {
         let site = Site::Embedded(b"page");
-        assert_eq!(get(&site, "/?x=1").into_reader().into_inner(), b"page");
+        assert_eq!(get(&site, "/?x=1").into_body(), b"page");
         assert_eq!(status(&site, "/Cargo.toml"), 404);
     }
 
