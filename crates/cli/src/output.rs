@@ -9,9 +9,10 @@ use std::fs;
 use std::io::{self, Write};
 use std::path::Path;
 
-use same_file::Handle;
+use same_file::{Handle, is_same_file};
+use tabwriter::TabWriter;
 
-use self::file::{OutputFile, regular_target};
+use self::file::OutputFile;
 use crate::base::{Failure, is_dash};
 
 /// Refuses outputs that would overwrite the input or each other. Each output comes with its option.
@@ -58,12 +59,11 @@ fn is_standard_input(path: &OsStr) -> bool {
 fn is_same_path(one: &OsStr, other: &OsStr) -> bool {
     let [one, other] = [one, other].map(Path::new);
     if one.exists() || other.exists() {
-        one.is_file() && other.is_file() && same_file::is_same_file(one, other).unwrap_or(false)
+        one.is_file() && other.is_file() && is_same_file(one, other).unwrap_or(false)
     } else {
-        match (regular_target(one), regular_target(other)) {
-            (Ok(Some(one)), Ok(Some(other))) => one == other,
-            _ => false,
-        }
+        let folder = |path: &Path| path.with_file_name(".");
+        one.file_name() == other.file_name()
+            && is_same_file(folder(one), folder(other)).unwrap_or(false)
     }
 }
 
@@ -133,13 +133,28 @@ pub(crate) fn print_warning(prefix: &str, message: &str) {
 
 /// Writes lines of cells in aligned columns.
 pub(crate) fn write_columns(lines: &[Vec<String>], out: &mut dyn Write) -> io::Result<()> {
-    let width = |column: usize| {
-        lines.iter().filter_map(|line| line.get(column)).map(|cell| cell.chars().count()).max()
-    };
-    let widths: Vec<usize> = (0..).map_while(width).collect();
+    let mut table = TabWriter::new(Vec::new()).minwidth(0).padding(2);
     for line in lines {
-        let cells = line.iter().zip(&widths).map(|(cell, width)| format!("{cell:<width$}"));
-        writeln!(out, "{}", cells.collect::<Vec<_>>().join("  ").trim_end())?;
+        // A tab or a line break within a cell would end it.
+        let cells: Vec<_> = line.iter().map(|cell| cell.replace(['\t', '\n'], " ")).collect();
+        writeln!(table, "{}", cells.join("\t"))?;
     }
-    Ok(())
+    let aligned = table.into_inner().map_err(|error| error.error().kind())?;
+    // Empty cells at the end of a line would leave spaces.
+    String::from_utf8_lossy(&aligned)
+        .lines()
+        .try_for_each(|line| writeln!(out, "{}", line.trim_end()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn columns_align_on_screen() {
+        let lines = [["東京", "a\tb", ""], ["Oslo", "c", "last"]];
+        let mut out = Vec::new();
+        write_columns(&lines.map(|line| line.map(str::to_owned).to_vec()), &mut out).unwrap();
+        assert_eq!(String::from_utf8(out).unwrap(), "東京  a b\nOslo  c    last\n");
+    }
 }

@@ -2,7 +2,8 @@
 
 use std::fs::{self, File, Permissions};
 use std::io::{self, BufRead, BufReader};
-use std::os::unix::fs::{PermissionsExt, symlink};
+use std::os::unix::fs::{MetadataExt, PermissionsExt, chown, symlink};
+use std::os::unix::process::CommandExt;
 use std::process::{Command, Stdio};
 
 use crate::common::{Folder, Output};
@@ -41,7 +42,11 @@ fn interrupted_grade_keeps_the_table() {
     child.kill().unwrap();
     child.wait().unwrap();
     assert!(note.unwrap().unwrap().starts_with("Not graded"));
-    assert_unchanged(&folder, command);
+    assert_eq!(read(&folder, "old.csv"), OLD);
+    // Only there is the draft without a name.
+    if cfg!(target_os = "linux") {
+        assert_unchanged(&folder, command);
+    }
 }
 
 #[test]
@@ -92,6 +97,35 @@ fn links_and_permissions_stay() {
     }
     assert_eq!(read(&folder, "old.svg"), OLD, "another name keeps the earlier content");
     assert_eq!(fs::metadata(path("old.csv")).unwrap().permissions().mode() & 0o777, 0o640);
+}
+
+#[test]
+fn file_of_a_colleague_keeps_its_group() {
+    let (user, colleague, shared_group, other_group) = (4242, 4243, 4300, 4301);
+    // The user may have no access to the checkout.
+    let folder = tempfile::tempdir().unwrap();
+    let (program, file) = (folder.path().join("synod"), folder.path().join("shared.svg"));
+    fs::write(&file, OLD).unwrap();
+    if chown(&file, Some(colleague), Some(shared_group)).is_err() {
+        eprintln!("Skipped: only root can act as two users.");
+        return;
+    }
+    fs::set_permissions(&file, Permissions::from_mode(0o660)).unwrap();
+    // New files get the group of this folder.
+    chown(folder.path(), None, Some(other_group)).unwrap();
+    fs::set_permissions(folder.path(), Permissions::from_mode(0o2777)).unwrap();
+    // A copy by this process could still be open in a child of another test, and would not start.
+    let copy = Command::new("cp").arg(env!("CARGO_BIN_EXE_synod")).arg(&program).status();
+    assert!(copy.unwrap().success());
+
+    let mut command = Command::new(program);
+    command.args(["draw", "duel", "--at", "1ms", "-o", "shared.svg"]).current_dir(folder.path());
+    Output::from(command.uid(user).gid(shared_group).output().unwrap()).assert_status(0);
+    let replaced = file.metadata().unwrap();
+    assert_eq!(
+        (replaced.uid(), replaced.gid(), replaced.mode() & 0o777),
+        (user, shared_group, 0o660)
+    );
 }
 
 #[test]

@@ -40,11 +40,12 @@ fn child_ends_with_killed_supervisor() {
 }
 
 #[test]
-fn runs_without_temporary_folder() {
+fn warns_without_temporary_folder() {
     let folder =
         Folder::new("no-temporary-folder", &[("run.toml", "system = 'raft'\nuntil = '1s'")]);
     let command = folder.command("run run.toml --json");
     let mut command = with_temporary_folder(command, &folder.0.join("missing"));
     let output = Output::from(command.output().unwrap()).assert_status(0);
     assert_eq!(output.json()["complete"], true);
+    output.assert_stderr("warning: If this command is killed, its second process will run on.");
 }

@@ -7,18 +7,19 @@
 //! child watches a [`Lifeline`], and the supervisor expects a status from [`exit_status`].
 
 use std::fs::{self, File};
-use std::hash::{BuildHasher, RandomState};
 use std::io::{self, Write};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{self, Command, ExitStatus, Stdio};
-use std::sync::OnceLock;
+use std::sync::{Once, OnceLock};
 use std::{env, panic};
+
+use tempfile::NamedTempFile;
 
 use crate::base::Failure;
 use crate::limits::stop::Stop;
-use crate::output::json_promise;
+use crate::output::{json_promise, print_warning};
 
-/// The environment variable that marks a supervised process. It holds the id of its [`Lifeline`].
+/// The environment variable that marks a supervised process. It holds the path of its [`Lifeline`].
 const SUPERVISOR: &str = "SYNOD_SUPERVISOR";
 /// The exit status of a process that stops at a limit.
 const STOPPED: u8 = 2;
@@ -36,65 +37,52 @@ static WATCHED: OnceLock<File> = OnceLock::new();
 ///
 /// A pipe would have to replace one of the three standard streams, and a command needs them all.
 pub(crate) struct Lifeline {
-    id: u64,
-    /// `None` if the system has no place for it. The child then runs on if its supervisor is killed.
-    _lock: Option<File>,
+    /// `None` without a writable temporary folder, as in a grader's read-only container.
+    file: Option<NamedTempFile>,
 }
 
 impl Lifeline {
     pub(crate) fn new() -> Self {
-        // A process id is not unique among containers that share a temporary folder.
-        let id = RandomState::new().hash_one(process::id());
-        Self { id, _lock: Self::lock(id).ok() }
+        static WARNING: Once = Once::new();
+        let file = Self::lock().inspect_err(|error| {
+            let message = format!("If this command is killed, its second process will run on. It has no temporary file: {error}");
+            WARNING.call_once(|| print_warning("", &message));
+        });
+        Self { file: file.ok() }
     }
 
-    fn path(id: u64) -> PathBuf {
-        env::temp_dir().join(format!("synod-{id}.lock"))
-    }
-
-    fn lock(id: u64) -> io::Result<File> {
-        let file = File::create_new(Self::path(id))?;
-        if let Err(error) = file.try_lock() {
-            // The child would take a file without a lock for the end of its supervisor.
-            fs::remove_file(Self::path(id))?;
-            return Err(error.into());
-        }
+    fn lock() -> io::Result<NamedTempFile> {
+        let file = NamedTempFile::with_prefix("synod-")?;
+        file.as_file().lock()?;
         Ok(file)
     }
 
     /// Opens the file in the child.
-    fn watch(id: u64) {
-        let Ok(file) = File::open(Self::path(id)) else { return };
+    fn watch(path: &Path) {
+        let Ok(file) = File::open(path) else { return };
         // The lock outlives the name, and so nothing is left if both processes are killed.
-        drop(fs::remove_file(Self::path(id)));
+        drop(fs::remove_file(path));
         WATCHED.get_or_init(|| file);
-    }
-}
-
-/// Removes the file, in case the child has not got that far.
-impl Drop for Lifeline {
-    fn drop(&mut self) {
-        drop(fs::remove_file(Self::path(self.id)));
     }
 }
 
 /// This program, as a process that the caller supervises. It ends when `lifeline` is dropped.
 pub(crate) fn child(lifeline: &Lifeline) -> io::Result<Command> {
     let mut command = Command::new(env::current_exe()?);
-    command.env(SUPERVISOR, lifeline.id.to_string());
+    command.env(SUPERVISOR, lifeline.file.as_ref().map_or(Path::new(""), NamedTempFile::path));
     Ok(command)
 }
 
-/// The id of this process's [`Lifeline`], if it is supervised.
-fn lifeline_id() -> Option<u64> {
-    env::var(SUPERVISOR).ok()?.parse().ok()
+/// The path of this process's [`Lifeline`], if it is supervised.
+fn lifeline_path() -> Option<PathBuf> {
+    env::var_os(SUPERVISOR).map(PathBuf::from)
 }
 
 /// Runs the current command in a child, and returns its result. With `None`, this process has to
 /// run the command, because it is that child or cannot start one.
 pub(crate) fn delegate() -> Option<Result<u8, Failure>> {
-    if let Some(id) = lifeline_id() {
-        Lifeline::watch(id);
+    if let Some(path) = lifeline_path() {
+        Lifeline::watch(&path);
         exit_on_panic();
         return None;
     }
@@ -127,7 +115,7 @@ fn exit_on_panic() {
 
 /// The status with which this process exits after a command that has ended with `status`.
 pub(crate) fn exit_status(status: u8) -> u8 {
-    if lifeline_id().is_some() { FINISHED + status } else { status }
+    if lifeline_path().is_some() { FINISHED + status } else { status }
 }
 
 /// The status of a child's command, unless the child has aborted or was killed.

@@ -1,101 +1,80 @@
 //! An output that replaces an earlier file only once it is complete.
 //!
-//! The content goes to a hidden file beside its target, which is renamed at the end. That file exists
-//! only from the first write on, so a command that is killed during its work leaves nothing behind.
+//! The content goes to a draft beside its target, which is renamed at the end.
 
 use std::fs::{self, File};
-use std::io::{self, BufWriter, ErrorKind, IntoInnerError, Write};
-use std::path::{self, Path, PathBuf};
+use std::io::{self, BufWriter, IntoInnerError, Write};
+use std::path::{self, Path};
 
 use atomic_write_file::AtomicWriteFile;
 
-/// The most symbolic links in a row, as on Linux.
-const LINKS_MAX: usize = 40;
+/// The names of files that the caller holds open, and would lose by a rename.
+const OPEN_FILES: [&str; 3] = ["/dev/stdout", "/dev/stderr", "/dev/fd"];
 
 /// A file, a pipe or a device. A file stays as it was unless [`Self::finish`] is called.
-pub(crate) struct OutputFile(Destination);
-
-enum Destination {
+pub(crate) enum OutputFile {
     /// It has no content to keep, and its reader may be waiting.
     Stream(BufWriter<Box<dyn Write>>),
-    Regular {
-        target: PathBuf,
-        draft: Option<BufWriter<AtomicWriteFile>>,
-    },
+    Draft(BufWriter<AtomicWriteFile>),
 }
 
 impl OutputFile {
     pub(super) fn stream(out: impl Write + 'static) -> Self {
-        Self(Destination::Stream(BufWriter::new(Box::new(out))))
+        Self::Stream(BufWriter::new(Box::new(out)))
     }
 
     /// Fails at once if the path cannot be written.
     pub(super) fn create(path: &Path) -> io::Result<Self> {
-        let Some(target) = regular_target(path)? else {
+        let is_held_open = OPEN_FILES.iter().any(|name| path.starts_with(name));
+        let names_folder = path.to_string_lossy().ends_with(path::is_separator);
+        let draft = if path.is_file() && !is_held_open {
+            replacement(path)?
+        } else if path.exists() || path.is_symlink() || names_folder {
+            // The system knows what to do with anything else, or says why it cannot be written.
             return Ok(Self::stream(File::create(path)?));
+        } else {
+            AtomicWriteFile::open(path)?
         };
-        if target.exists() {
-            // A rename would also replace a file that is read-only.
-            File::options().write(true).open(&target)?;
-        }
-        AtomicWriteFile::open(&target)?.discard()?;
-        Ok(Self(Destination::Regular { target, draft: None }))
+        Ok(Self::Draft(BufWriter::new(draft)))
     }
 
     /// Puts the complete content in its place.
     pub(crate) fn finish(self) -> io::Result<()> {
-        match self.0 {
-            Destination::Stream(mut out) => out.flush(),
-            Destination::Regular { draft: Some(draft), .. } => {
-                draft.into_inner().map_err(IntoInnerError::into_error)?.commit()
-            }
-            Destination::Regular { target, draft: None } => AtomicWriteFile::open(target)?.commit(),
-        }
-    }
-
-    fn writer(&mut self) -> io::Result<&mut dyn Write> {
-        match &mut self.0 {
-            Destination::Stream(out) => Ok(out),
-            Destination::Regular { target, draft } => match draft {
-                Some(draft) => Ok(draft),
-                None => Ok(draft.insert(BufWriter::new(AtomicWriteFile::open(target)?))),
-            },
+        match self {
+            Self::Stream(mut out) => out.flush(),
+            Self::Draft(draft) => draft.into_inner().map_err(IntoInnerError::into_error)?.commit(),
         }
     }
 }
 
 impl Write for OutputFile {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        self.writer()?.write(bytes)
+        match self {
+            Self::Stream(out) => out.write(bytes),
+            Self::Draft(draft) => draft.write(bytes),
+        }
     }
 
     fn flush(&mut self) -> io::Result<()> {
-        self.writer()?.flush()
+        match self {
+            Self::Stream(out) => out.flush(),
+            Self::Draft(draft) => draft.flush(),
+        }
     }
 }
 
-/// The regular file behind any symbolic links, which need not exist. `None` for anything else.
-pub(super) fn regular_target(path: &Path) -> io::Result<Option<PathBuf>> {
-    let is_regular = match fs::metadata(path) {
-        Ok(metadata) => metadata.is_file(),
-        Err(error) => error.kind() == ErrorKind::NotFound,
-    };
-    if !is_regular || path.to_string_lossy().ends_with(path::is_separator) {
-        return Ok(None);
+/// The draft that replaces an existing file, with the same access rights.
+fn replacement(path: &Path) -> io::Result<AtomicWriteFile> {
+    // A rename would also replace a file that the user may not write, or a link instead of its target.
+    File::options().write(true).open(path)?;
+    let target = if path.is_symlink() { fs::canonicalize(path)? } else { path.to_owned() };
+    let draft = AtomicWriteFile::open(target)?;
+    #[cfg(unix)]
+    {
+        use std::os::unix::fs::{MetadataExt, fchown};
+        // The library sets the owner and the group in one call, which fails for a colleague's
+        // file. A member may still set the group alone, and anybody else has to leave it.
+        drop(fchown(&draft, None, Some(path.metadata()?.gid())));
     }
-    let mut path = path::absolute(path)?;
-    for _ in 0..=LINKS_MAX {
-        let (Some(folder), Some(name)) = (path.parent(), path.file_name()) else { return Ok(None) };
-        // Some drives of Windows have no canonical path. A missing folder fails with the draft.
-        let folder = folder.canonicalize().unwrap_or_else(|_| folder.to_owned());
-        // `/dev/stdout` may lead to a file that the caller holds open, and would lose by a rename.
-        if folder.starts_with("/proc") || folder.starts_with("/dev/fd") {
-            return Ok(None);
-        }
-        match path.read_link() {
-            Ok(target) => path = folder.join(target),
-            Err(_) => return Ok(Some(folder.join(name))),
-        }
-    }
-    Err(io::Error::other("too many symbolic links"))
+    Ok(draft)
 }
