@@ -84,11 +84,11 @@ fn zookeeper_stores_what_its_real_client_would() {
 #[test]
 fn javascript_that_the_sandbox_lacks_has_no_verdict() {
     for (code, name) in [
-        ("try { new URLSearchParams('a=1'); } catch {}", "URLSearchParams"),
+        ("try { new WeakRef({}); } catch {}", "WeakRef"),
+        ("new URLSearchParams('a=1');", "URLSearchParams"),
         ("Date.parse('Jan 5 2020');", "Jan 5 2020"),
         ("new Date('5 January 2020');", "5 January 2020"),
         ("Array.fromAsync([]);", "Array.fromAsync"),
-        ("structuredClone(/a/);", "structuredClone"),
     ] {
         let code = format!("function onRequest() {{ {code} }}");
         let folder = Folder::new("lacking", &[("node.js", &code)]);
@@ -101,9 +101,50 @@ fn javascript_that_the_sandbox_lacks_has_no_verdict() {
 fn program_for_maelstrom_gets_its_rules_in_a_scenario() {
     let run = |key: &str| format!("{key} = 'javascript'\n[[program.file]]\ntext = 'process.stdin'");
     synod(&["show", "-"], &run("system")).assert_prints("maelstrom-rules = \"on\"");
+    let destructured = run("system").replace("process.stdin", "const { stdin } = process");
+    synod(&["show", "-"], &destructured).assert_prints("maelstrom-rules = \"on\"");
     let stored = synod(&["show", "-"], &run("lab")).assert_status(0).stdout;
     assert!(!stored.contains("maelstrom-rules"), "{stored}");
     assert_eq!(synod(&["show", "-"], &stored).stdout, stored);
+}
+
+#[test]
+fn violation_with_another_seed_is_named() {
+    let file = "system = 'raft'\nuntil = '3s'\nnetwork = { loss = 300 }\n\
+        config = { servers = 4, bug = 'half-quorum' }";
+    synod(&["run", "-"], file).assert_status(0);
+    let text = synod(&["run", "-", "--seeds", "3"], file).assert_status(1);
+    text.assert_prints("All 9 hold with this seed").assert_prints("--seed 2");
+
+    let report = synod(&["run", "-", "--seeds", "3", "--json"], file).json();
+    assert_eq!(report["verdict"], "violated");
+    let named = report["seed_violations"].as_array().unwrap();
+    for seed in 1..=3 {
+        let alone = synod(&["run", "-", "--seed", &seed.to_string()], file);
+        assert_eq!(named.iter().any(|it| it["seed"] == seed), alone.status == 1, "{seed}");
+    }
+}
+
+#[test]
+fn node_that_answers_nothing_has_no_verdict() {
+    let echo = "function onRequest(node, request) { node.reply(request, { echo: request.echo }); }";
+    let files = [("mute.js", "function onRequest() {}"), ("empty.js", ""), ("echo.js", echo)];
+    let folder = Folder::new("mute", &files);
+    let run = |options: &str| folder.synod(&format!("run --until 1s --node {options}"));
+    for options in ["mute.js", "empty.js"] {
+        let output = run(&format!("{options} --workload echo")).assert_status(2);
+        output.assert_prints("No verdict. No request has been answered");
+    }
+    run("mute.js --workload broadcast").assert_status(2);
+    run("mute.js --workload echo --set progress=off").assert_status(0);
+    run("echo.js --workload echo").assert_status(0);
+}
+
+#[test]
+fn cluster_without_clients_owes_no_progress() {
+    let arguments = ["fuzz", "raft", "--seeds", "0..3", "--set", "clients=0", "--json"];
+    let report = synod(&arguments, "").assert_status(0).json();
+    assert_eq!(report["expected_violations"]["Progress"], 3);
 }
 
 const IDS: &str = r#"exercise = 1
