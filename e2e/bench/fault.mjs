@@ -69,7 +69,7 @@ async function crashLeader(name) {
   const observer = new MutationObserver(() => (shown ||= isOffScript() ? performance.now() : 0));
   observer.observe(document.body, { childList: true, subtree: true });
   const began = performance.now();
-  press("x");
+  press("F8");
   let frame_ms = 0;
   let isPlanning = true;
   for (let frames = 0; shown ? isPlanning : frames < 10; frames += 1) {

@@ -49,7 +49,7 @@ test("Heal all passes over a server that fails again as it starts", async () => 
   await api(page).seek(10_000);
   await api(page).seek(10_000);
   await api(page).inject("pause s2");
-  await page.keyboard.press("h");
+  await page.keyboard.press("F9");
   assert.deepEqual((await api(page).state()).frame.faults.map((fault) => fault.text), ["s1 is down"]);
   await page.done();
 });

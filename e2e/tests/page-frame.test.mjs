@@ -230,7 +230,7 @@ test("menus, the drawer and buttons that disappear hand the focus on", async () 
   await eventually.equal(() => focused(page), "do-details");
   assert.equal(await page.locator(".drawer").count(), 0);
 
-  await press("x");
+  await press("F8");
   await page.focus("#faults-button");
   await press("Enter", "Tab", "Enter");
   await eventually.equal(() => page.locator("#faults-button").count(), 0, "the only fault is healed");

@@ -21,10 +21,10 @@ test("keyboard only: crash the leader, isolate a server, step, step back, share"
   await page.keyboard.press("Space");
   assert.equal((await state()).playing, false);
   await seek(1_000_000);
-  await page.keyboard.press("x");
+  await page.keyboard.press("F8");
   assert.equal((await faults(page)).length, 1);
   await page.keyboard.press("2");
-  await page.keyboard.press("p");
+  await page.keyboard.press("Shift+F8");
   assert.equal((await faults(page)).length, 2);
   const before = (await state()).step;
   await page.keyboard.press("ArrowRight");
@@ -85,13 +85,13 @@ test("single keys can be switched off, and stay off", async () => {
   await page.keyboard.press("?");
   await page.click("dialog .switch");
   await page.keyboard.press("Escape");
-  await page.keyboard.press("x");
+  await page.keyboard.press("F8");
   assert.deepEqual(await faults(page), []);
   await page.reload();
   await isReady(page);
   await api(page).pause();
   await api(page).seek(1_000_000);
-  await page.keyboard.press("x");
+  await page.keyboard.press("F8");
   assert.deepEqual(await faults(page), []);
   await page.done();
 });
@@ -118,7 +118,7 @@ test("bad links are each explained, and the page stays usable", async () => {
   const bad = {
     cut: link.split("&")[0].slice(0, -6),
     damaged: `${link.slice(0, 30)}${link[30] === "A" ? "B" : "A"}${link.slice(31)}`,
-    newer: link.replace("s=1.", "s=7."),
+    newer: link.replace("s=1.", "s=8."),
     hostile: "s=1.<script>alert(1)</script>",
     long: `s=1.${"A".repeat(9000)}`,
   };

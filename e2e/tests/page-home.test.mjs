@@ -90,7 +90,7 @@ test("a card and the first lesson take one tap, and Back returns", async () => {
 
 test("a key, a click on a server and a script act on the run, and show the player", async () => {
   const actions = [
-    [(page) => page.keyboard.press("x"), ({ frame }) => frame.faults.length === 1],
+    [(page) => page.keyboard.press("F8"), ({ frame }) => frame.faults.length === 1],
     [(page) => page.click('.handle[aria-label^="s2,"]'), (_, page) => page.getByRole("button", { name: "Crash s2" }).isVisible()],
     [(page) => page.evaluate(() => window.synod.inject("crash s1")), ({ frame }) => frame.faults.length === 1],
   ];

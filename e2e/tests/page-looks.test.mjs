@@ -77,7 +77,7 @@ for (const [theme, size] of variants()) {
       await page.keyboard.press("Escape");
       await page.waitForSelector("dialog", { state: "detached" });
     }
-    await page.keyboard.press("y");
+    await page.keyboard.press("F4");
     await page.waitForSelector(".move-row");
     assert.deepEqual(await axe(page), [], "whiteboard");
     await page.done();
@@ -154,7 +154,7 @@ test("without colour: roles differ in shape, invariants in sign, committed entri
   const { pause, seek } = api(page);
   await pause();
   await seek(1_000_000);
-  await page.keyboard.press("x");
+  await page.keyboard.press("F8");
   await page.keyboard.press("Shift+ArrowRight");
   await page.keyboard.press("Shift+ArrowRight");
   const shapes = await page.evaluate(() => {

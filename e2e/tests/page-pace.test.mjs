@@ -143,7 +143,7 @@ test("the lecture view fills the window, stops at a question, and leads back to 
   await stopped(page);
   await page.locator(".question").waitFor();
   const left = (await api(page).state()).at_us;
-  await page.keyboard.press("p");
+  await page.keyboard.press("Shift+F8");
   await page.getByRole("button", { name: "Back to the script" }).click();
   const state = await api(page).state();
   assert.equal(state.at_us, left);

@@ -63,7 +63,7 @@ test("a drag cuts the network, and another moves a node to the other side", asyn
 
   await drag(page, await middle(page.locator(handle("s1"))), minority);
   await expectSides(page, ["3 of 5: quorum", "2 of 5: no quorum"]);
-  await page.keyboard.press("h");
+  await page.keyboard.press("F9");
   await expectSides(page, []);
   const healed = await middle(page.locator(handle("s1")));
   assert.ok(Math.hypot(healed.x - top.x, healed.y - top.y) < 0.1, "s1 is back in its place");
@@ -80,7 +80,7 @@ test("keys make the same partition, and with reduced motion the nodes jump", asy
   await expectSides(page, ["1 of 5: no quorum", "4 of 5: quorum"]);
   await page.locator(handle("s1")).focus();
   await page.keyboard.press("2");
-  await page.keyboard.press("Shift+M");
+  await page.keyboard.press("Control+Shift+F8");
   await expectSides(page, ["2 of 5: no quorum", "3 of 5: quorum"]);
   assert.ok((await positions()) <= 3, "one position each for the drawer, the partition and the move");
   await page.done();

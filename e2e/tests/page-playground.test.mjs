@@ -49,7 +49,7 @@ test("one drag of a slider is one step of Undo, and the lane rewinds", async () 
   assert.equal(await page.inputValue("#cluster-loss"), "0");
   await api(page).pause();
   await api(page).seek(5_000_000);
-  await page.keyboard.press("x");
+  await page.keyboard.press("F8");
   assert.equal((await frame(page)).faults.length, 1);
   await page.click(".strip .track", { position: { x: 20, y: 10 } });
   assert.equal((await frame(page)).faults.length, 0);
@@ -110,7 +110,7 @@ test("headlines stay in a row of one height, and Earlier pauses at one", async (
   const before = await height();
   await api(page).pause();
   await api(page).seek(300_000);
-  await page.keyboard.press("x");
+  await page.keyboard.press("F8");
   await api(page).seek(5_000_000);
   await page.evaluate(() => window.synod.play());
   await reads(page, "is the leader");

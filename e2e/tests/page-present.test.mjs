@@ -136,10 +136,10 @@ test("a reload keeps the place, and one key returns from a fault to the plan", a
   await page.reload();
   await isReady(page);
   assert.deepEqual([await place(page), await api(page).digest()], [planned, digest]);
-  await page.keyboard.press("p");
+  await page.keyboard.press("Shift+F8");
   await api(page).step();
   assert.notEqual(await api(page).digest(), digest);
-  await page.keyboard.press("j");
+  await page.keyboard.press("Shift+F9");
   await eventually.deepEqual(() => place(page), planned);
   assert.equal(await api(page).digest(), digest);
   await page.done();
@@ -148,7 +148,7 @@ test("a reload keeps the place, and one key returns from a fault to the plan", a
 test("a fault from the audience is narrated up to its outcome, and compared", async () => {
   const page = await synod.openPage({ hash: "deck=raft&slide=3&pause=9" });
   const scripted = await place(page);
-  await page.keyboard.press("x");
+  await page.keyboard.press("F8");
   await page.waitForSelector("#do-back-to-plan");
   const stops = [await place(page)];
   while (stops.at(-1).button === "Continue") {
@@ -159,20 +159,20 @@ test("a fault from the audience is narrated up to its outcome, and compared", as
   assert.deepEqual(await axe(page), []);
   await page.keyboard.press("Shift+C");
   await eventually.deepEqual(() => page.locator(".pane-name").allTextContents(), ["With “crash s1”", "Without “crash s1”"]);
-  await page.keyboard.press("j");
+  await page.keyboard.press("Shift+F9");
   await eventually.deepEqual(() => place(page), scripted);
   await page.done();
 });
 
 test("keys that are pressed while the consequences are planned reach the same stop", async () => {
   const page = await synod.openPage({ hash: "deck=raft&slide=3&pause=9" });
-  await page.keyboard.press("x");
+  await page.keyboard.press("F8");
   await jumpToPausePoint(page);
   const expected = await place(page);
-  await page.keyboard.press("j");
+  await page.keyboard.press("Shift+F9");
   // All three arrive before the next frame, and so before the plan is complete.
   await page.evaluate(() => {
-    for (const key of ["x", "PageDown", "PageDown"]) {
+    for (const key of ["F8", "PageDown", "PageDown"]) {
       document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
     }
   });
@@ -235,7 +235,7 @@ test("the speaker window shows notes, next step and clock, and controls the main
 test("an independent decoder reads the QR code, and its link opens the same moment", async () => {
   const page = await atQuestion({ size: { width: 1920, height: 1080 } });
   await page.keyboard.press("c");
-  for (const fault of pick(["x"], [null, "x"])) {
+  for (const fault of pick(["F8"], [null, "F8"])) {
     if (fault) {
       await page.keyboard.press(fault);
       await api(page).seek(700_000);

@@ -85,7 +85,7 @@ test("arrow keys follow the columns, and single keys pause a node and move its c
     await eventually.equal(focused, name);
     await page.keyboard.press("ArrowDown");
   }
-  for (const key of ["k", "k", "z"]) {
+  for (const key of ["Control+Shift+F9", "Control+Shift+F9", "Control+Shift+F7"]) {
     await page.keyboard.press(key);
   }
   await eventually.match(shown(page, "s1"), /paused.*clock \+20 s/);

@@ -157,7 +157,7 @@ test("at an outcome Why? explains the outage, and offers the last event", async 
   const page = await synod.openPage({ hash: "deck=zookeeper&slide=election&pause=1" });
   await page.click("#do-details");
   await page.click(handle("c1"));
-  await page.keyboard.press("x");
+  await page.keyboard.press("F8");
   await eventually.match(() => page.textContent(".headline"), /c1 crashes/);
   for (let presses = 0; presses < 20 && !/^Nobody led for/.test(await page.textContent(".headline")); presses += 1) {
     await page.keyboard.press("PageDown");
@@ -205,7 +205,7 @@ test("a name or a lifeline selects its node, and has its menu", async () => {
     assert.ok(y < height, "no name selects s3");
     await canvas.click({ position: { x: 20, y } });
   }
-  await page.keyboard.press("x");
+  await page.keyboard.press("F8");
   await eventually.ok(async () => (await events(page)).some((it) => /s3 crashes/.test(it)));
 
   for (const x of [20, width - 4]) {

@@ -82,9 +82,9 @@ test("a lesson says which slide this is, pages by the arrows, and means the lead
   const page = await open({ hash: QUESTION });
   assert.match(await page.innerText(".header #do-overview"), /^4 of \d+$/);
   assert.ok(await page.isVisible(".slider-row"));
-  await page.keyboard.press("x");
+  await page.keyboard.press("F8");
   assert.deepEqual((await api(page).state()).frame.faults.map((fault) => fault.heal), ["restart c1"]);
-  await page.keyboard.press("j");
+  await page.keyboard.press("Shift+F9");
   await page.keyboard.press("ArrowLeft");
   await eventually.match(async () => (await place(page)).slide, /^3 of/);
   await page.done();

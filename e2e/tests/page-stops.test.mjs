@@ -22,7 +22,7 @@ async function editCrash() {
   await api(page).pause();
   await api(page).seek(1_160_000);
   await page.click(handle("c3"));
-  await page.keyboard.press("x");
+  await page.keyboard.press("F8");
   await page.waitForSelector("#do-back-to-plan");
   await api(page).pause();
   await api(page).seek(3_100_000);
@@ -30,7 +30,7 @@ async function editCrash() {
   await page.fill("#pause-caption", OWN);
   await page.click("#pause-add");
   await page.waitForSelector("dialog", { state: "detached" });
-  await page.keyboard.press("Shift+A");
+  await page.keyboard.press("Shift+F2");
   await page.keyboard.press("Shift+E");
   await page.click("#slide-place-1");
   await page.waitForSelector(".stop");

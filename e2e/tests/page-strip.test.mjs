@@ -29,7 +29,7 @@ async function atOutcome(options) {
   await api(page).pause();
   await api(page).seek(CRASH_US);
   await page.locator(".handle[aria-label^='c1,']").click();
-  await page.keyboard.press("x");
+  await page.keyboard.press("F8");
   await page.keyboard.press("Escape");
   for (let stop = 0; stop < 10 && (await page.locator("#strip").count()) === 0; stop++) {
     await jumpToPausePoint(page);
@@ -124,7 +124,7 @@ test("a slider has a strip, and Details has every lane", async () => {
 test("the deck editor gives a slide a strip, which its handout has too", async () => {
   const page = await synod.openPage({ hash: "scenario=leader-crash" });
   await api(page).pause();
-  await page.keyboard.press("Shift+A");
+  await page.keyboard.press("Shift+F2");
   await page.keyboard.press("Shift+E");
   const link = await page.inputValue("#deck-link");
   await page.click("#slide-place-1");

@@ -302,7 +302,7 @@ test("a task stays in the caption until it is done, and a pause announces the ev
   await betweenFrames(page, async () => {
     await page.click("#do-continue");
     assert.equal((await api(page).state()).playing, true);
-    await page.keyboard.press("x");
+    await page.keyboard.press("F8");
     await eventually.equal(async () => (await api(page).state()).frame.faults.length, 1);
     await eventually.match(() => page.textContent(".question"), /Make another server lead/);
     await page.keyboard.press("PageDown");

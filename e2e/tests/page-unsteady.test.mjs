@@ -66,7 +66,7 @@ test("typing after a click on a client sends a request, and Space then pauses", 
   await page.done();
 });
 
-test("typing after a click on the leader writes, and only F8 crashes it", async () => {
+test("typing after a click on the leader writes, and F8 crashes it from the field", async () => {
   const page = await open();
   await api(page).pause();
   await api(page).seek(1e6);
@@ -76,6 +76,25 @@ test("typing after a click on the leader writes, and only F8 crashes it", async 
   assert.deepEqual(await faults(page), []);
   await page.keyboard.press("F8");
   assert.deepEqual(await faults(page), ["s1 is down"]);
+  await page.done();
+});
+
+test("typing at a node without a field, or at a list, leaves the run alone", async () => {
+  const page = await open();
+  await api(page).pause();
+  await api(page).seek(1e6);
+  const before = await api(page).digest();
+  for (const text of ["x=5", "y=3", "n=3", "hjkpsz", "AM"]) {
+    await page.click(handle("s2"));
+    await page.keyboard.type(text);
+    await page.keyboard.press("Backspace");
+    assert.deepEqual([await api(page).digest(), await faults(page)], [before, []], text);
+  }
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("a");
+  await eventually.equal(() => focused(page), "system-field");
+  await page.keyboard.type("z");
+  assert.deepEqual([await api(page).digest(), await page.inputValue("#system-field")], [before, "raft"]);
   await page.done();
 });
 

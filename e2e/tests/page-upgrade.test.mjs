@@ -21,6 +21,7 @@ const RELEASE_594F76A2 = fixture("594f76a2");
 const RELEASE_4B165C9D = fixture("4b165c9d");
 const RELEASE_20E97747 = fixture("20e97747");
 const RELEASE_7D0A0F5B = fixture("7d0a0f5b");
+const RELEASE_E56EF81F9 = fixture("e56ef81f9");
 const CODE = ".code-editor textarea";
 
 let synod;
@@ -147,7 +148,7 @@ test("a slide with a fault, of a long deck that 6c36164c kept in its tab, opens 
   const page = await openReleased(changedSlide);
   assert.equal(await api(page).digest(), changedSlide.digest);
   assert.equal((await place(page)).slide, "6 of 6");
-  await page.keyboard.press("j");
+  await page.keyboard.press("Shift+F9");
   await eventually.equal(async () => (await place(page)).text, "One.");
   await page.done();
 });
@@ -302,5 +303,60 @@ test("the given logs and the hidden answer that 20e97747 stored open whole", asy
   await page.click("#do-given");
   assert.equal(await page.inputValue("#given-text"), "s1: 1 1 2\ns2: 1\ns3: -");
   assert.equal(await page.innerText("#given-hide"), "Show the answers");
+  await page.done();
+});
+
+test("the solved level that e56ef81f9 stored opens solved", async () => {
+  const { solvedLevel } = RELEASE_E56EF81F9;
+  const page = await openReleased(solvedLevel);
+  await eventually.match(() => page.textContent("#challenge-goal"), /^✓ Solved in 2 moves/);
+  assert.equal(await api(page).digest(), solvedLevel.digest);
+  await page.done();
+
+  const home = await openReleased({ local: solvedLevel.local, session: {} }, { home: true });
+  await eventually.match(() => home.textContent("body"), /1 solved/);
+  await home.done();
+});
+
+test("the whiteboard that e56ef81f9 stored at an earlier move has all its moves", async () => {
+  const { earlierMove } = RELEASE_E56EF81F9;
+  const page = await openReleased({ ...earlierMove, hash: "" });
+  assert.equal(await api(page).digest(), earlierMove.digest);
+  await eventually.equal(() => page.locator(".moves li").count(), earlierMove.moves);
+  await page.done();
+});
+
+/** The file that Share saves, first for an audience and then with the box ticked. */
+async function sharedFiles(page, button) {
+  const files = [];
+  for (const isTicked of [false, true]) {
+    await page.setChecked("#include-notes", isTicked);
+    const [download] = await Promise.all([page.waitForEvent("download"), page.click(button)]);
+    files.push(readFileSync(await download.path(), "utf8"));
+  }
+  return files;
+}
+
+test("a bookmark from e56ef81f9 finds its notes and solutions, and Share's file has them only if asked", async () => {
+  const { hash, local } = RELEASE_E56EF81F9.talk;
+  const page = await openReleased({ hash, local, session: {} });
+  await page.click("#do-share");
+  await page.click("#share-whole-deck");
+  await page.click("#share-show-more");
+  const [forAudience, own] = await sharedFiles(page, "dialog #do-save-deck");
+  assert.doesNotMatch(forAudience, /Let them try|heard by/);
+  assert.match(own, /Line one.*Let them try.*timeout s3 heard by s2/s);
+  await page.done();
+});
+
+test("the challenge that its author had begun in e56ef81f9 keeps its solution and the attempt", async () => {
+  const { ownChallenge } = RELEASE_E56EF81F9;
+  const page = await openReleased(ownChallenge);
+  assert.equal(await api(page).digest(), ownChallenge.digest);
+  await page.click("#do-share");
+  await page.click("#share-show-more");
+  const [forAudience, own] = await sharedFiles(page, "dialog #do-save");
+  assert.doesNotMatch(forAudience, /heard by/);
+  assert.match(own, /solution = .*\[\[intervention\]\]/s);
   await page.done();
 });

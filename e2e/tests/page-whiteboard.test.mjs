@@ -26,7 +26,7 @@ async function elect(page, server, unticked) {
 
 test("moves elect a leader, give the reason for a denial, and come back from their link", async () => {
   const page = await synod.openPage({ hash: "play=raft", reducedMotion: true });
-  await page.keyboard.press("y");
+  await page.keyboard.press("F4");
   await page.waitForSelector(".move-row");
   await button(page, "Start over").click();
   await elect(page, "s1", ["s4", "s5"]);

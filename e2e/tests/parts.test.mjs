@@ -109,7 +109,7 @@ test("a scenario plays without the controls, and other inputs wait for them in t
   const { at_us: startUs } = await state(page);
   await page.keyboard.press("PageDown");
   await eventually.ok(async () => (await state(page)).at_us > startUs);
-  await pressAtOnce(page, ["3", "x", "x"]);
+  await pressAtOnce(page, ["3", "F8", "F8"]);
   page.release();
   await eventually.deepEqual(async () => (await state(page)).frame.faults.map((fault) => fault.text), ["s3 is down"]);
   await page.done();
@@ -138,7 +138,7 @@ test("an input shows the dialog even if a script has started the download", asyn
 
 test("a link with a fault waits for the controls, and opens with its caption", async () => {
   const author = await synod.openPage({ hash: "scenario=leader-crash" });
-  await author.keyboard.press("x");
+  await author.keyboard.press("F8");
   const [hash, caption] = [await api(author).link(true), await author.textContent(".headline")];
   await author.done();
   const prepare = async (page) => (page.release = await hold(page, CONTROLS_FILES));
@@ -152,7 +152,7 @@ test("a link with a fault waits for the controls, and opens with its caption", a
 
 test("controls that failed to download are tried again at the first input", async () => {
   const page = await openSaving({ prepare: (page) => page.route(CONTROLS_OWN_FILE, (route) => route.abort()) });
-  await page.keyboard.press("x");
+  await page.keyboard.press("F8");
   await eventually.match(() => dialog(page).innerText(), /Could not load the controls/);
   await page.unroute(CONTROLS_OWN_FILE);
   await page.keyboard.press("Enter");
@@ -224,7 +224,7 @@ test("a key that is repeated during a download acts once", async () => {
   const page = await openSaving();
   await page.evaluate(() => {
     for (let presses = 0; presses < 3; presses += 1) {
-      document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "A", shiftKey: true, bubbles: true }));
+      document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "F2", shiftKey: true, bubbles: true }));
     }
     return window.synod.settled();
   });

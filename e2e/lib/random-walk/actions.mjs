@@ -19,8 +19,8 @@ import { INTRODUCTIONS, OTHER_VIEWS } from "./links.mjs";
 const PLAYBACK_KEYS = ["PageDown", "PageDown", "PageDown", "PageUp", "ArrowRight", "ArrowLeft", "Shift+ArrowRight", "Shift+ArrowLeft", "Space", "Home", "End"];
 const FOCUS_KEYS = ["Tab", "Shift+Tab", "Enter", "Escape", "ArrowUp", "ArrowDown", "Backspace", "Shift+F10"];
 const SHORTCUTS = [
-  ..."abcdeghijklmnopqrstuvwxyz12,.?",
-  ...[..."ACEGMOPQSTWX"].map((letter) => `Shift+${letter}`),
+  ..."a b c d e g F9 i Shift+F9 Control+Shift+F9 l m Shift+F4 o Shift+F8 q r Shift+F7 t u v w F8 F4 Control+Shift+F7 1 2 , . ?".split(" "),
+  ..."Shift+F2 Shift+C Shift+E Shift+G Control+Shift+F8 Shift+O Shift+P Shift+Q Shift+S Shift+T Shift+W Shift+X".split(" "),
   ...["z", "y", "s", "Enter"].map((key) => `Control+${key}`),
 ];
 

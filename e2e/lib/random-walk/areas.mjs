@@ -12,7 +12,7 @@ const DIALOG_KEYS = [..."aegloqruvw?", "Shift+E", "Shift+P", "Shift+X"];
 export const AREAS = {
   decks: { selector: "#do-overview", entrance: [follow(SLIDES)] },
   dialogs: { selector: "dialog[open]", entrance: [press(DIALOG_KEYS)] },
-  "what-if": { selector: ".bar :is(#do-back-to-plan, #do-repair)", entrance: [follow(SCRIPTS), press(["PageDown"]), press(["PageDown"]), press(["x", "p", "s"])] },
+  "what-if": { selector: ".bar :is(#do-back-to-plan, #do-repair)", entrance: [follow(SCRIPTS), press(["PageDown"]), press(["PageDown"]), press(["F8", "Shift+F8", "Shift+F7"])] },
   tree: { selector: ".stage-room .tree", entrance: [follow(TREES), press(["PageDown"]), press(["PageDown"])] },
   playground: { selector: ".is-playground", entrance: [follow(PLAYGROUNDS)] },
   workbench: { selector: ".workbench-editor", entrance: [follow(EXERCISES)] },

@@ -34,7 +34,11 @@ pub(super) fn handler(link: &Scope<App>) -> Callback<KeyPress, bool> {
             }
             in_context(intent, &app.workspace, app.dialogs.open.as_ref())
         });
-        intent.map(|intent| link.send_message(Msg::Intent(intent))).is_some()
+        let Some(intent) = intent else {
+            return link.get_component().is_some_and(|app| app.would_choose_option(&press));
+        };
+        link.send_message(Msg::Intent(intent));
+        true
     })
 }
 
@@ -45,6 +49,13 @@ impl App {
         let Intent::View(ViewIntent::Enter(node)) = *intent else { return false };
         self.workspace.pane().selected_client() == Some(node)
             && document::select_field(REQUEST_FIELD)
+    }
+
+    /// Whether the browser would choose from a list by this letter. Outside forms and dialogs, a
+    /// list acts at once, and may replace the run.
+    fn would_choose_option(&self, press: &KeyPress) -> bool {
+        let is_text = press.character.is_some_and(|typed| typed != ' ') && !press.control;
+        is_text && !press.alt && press.focus == Focus::Select && self.dialogs.open.is_none()
     }
 
     /// Whether a key types, pastes or sends a request, if the selected node has a field for one.

@@ -22,13 +22,15 @@ mod workbench;
 
 pub(crate) use self::action::Action;
 pub(crate) use self::comparison::{ComparisonAction, ComparisonIntent, Variation};
+pub(crate) use catalog::audience::SpeakerNotes;
+
 pub(crate) use self::deck::{
     DeckIntent, Edit, Field, NewStop, PauseEdit, SolutionField, TalkStart,
 };
 pub(crate) use self::diagram::{DiagramFile, DiagramIntent, DiagramOption};
 pub(crate) use self::dialog::{
     DialogAction, DialogIntent, ExportAction, Image, ShareIntent, SharePanel, ShareScope,
-    SpeakerNotes, ToolAction, ToolIntent,
+    ToolAction, ToolIntent,
 };
 pub(crate) use self::fault::{FaultAction, FaultIntent};
 pub(crate) use self::page::{Arrows, PageAction, SingleKeys};
@@ -162,7 +164,12 @@ pub(crate) fn from_key_press(press: &KeyPress, single_keys: SingleKeys) -> Optio
         .find_map(|row| row.keys.iter().find(|key| key.matches(press)).map(|key| (row, key)))?;
     let is_ignored = (press.repeat && !row.repeats)
         || (key.is_single_character() && single_keys == SingleKeys::Off);
-    if is_ignored || is_used_by_element(press) { None } else { Some(Intent::Do(row.action)) }
+    // The field of a selected node takes the focus at the first letter, and its faults must still work.
+    let overrides_element = key.is_function_key() && !row.action.only_shows();
+    if is_ignored || is_used_by_element(press) && !overrides_element {
+        return None;
+    }
+    Some(Intent::Do(row.action))
 }
 
 /// In a deck, the keys of presentation programs and remotes replace three keys of the page.
@@ -187,7 +194,7 @@ fn server_index(press: &KeyPress) -> Option<usize> {
 /// Whether the focused element handles this key itself.
 fn is_used_by_element(press: &KeyPress) -> bool {
     match press.focus {
-        Focus::Field => !matches!(press.key.as_str(), "Escape" | "F8"),
+        Focus::Field => press.key != "Escape",
         Focus::Button => press.key == " ",
         Focus::Tab | Focus::Select => {
             matches!(press.key.as_str(), " " | "ArrowLeft" | "ArrowRight" | "Home" | "End")

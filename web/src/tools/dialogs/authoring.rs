@@ -133,7 +133,7 @@ impl Dialogs {
             self.pause.edit(PauseEdit::Clear);
             fx.notify(match workspace.edited_index() {
                 Some(index) => format!("Stop added to slide {}", index + 1),
-                None => "Stop added. “Add to a talk” (Shift+A) makes this run a slide".to_owned(),
+                None => "Stop added. “Add to a talk” (Shift+F2) makes this run a slide".to_owned(),
             });
         }
     }

@@ -33,6 +33,10 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
                 { "Synod runs the actual protocols on a simulated cluster in your browser. \
                 Inject faults, step back in time, and share the exact run as a link." }
             </p>
+            <p>
+                { "Letters and digits never change the run. On a laptop, a function key such as F8 \
+                may need Fn." }
+            </p>
             <label class="switch">
                 <input type="checkbox" checked={props.single_keys == SingleKeys::On} {onchange} />
                 { "Enable single-key shortcuts" }
@@ -70,7 +74,7 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
                 </div>
                 <div>
                     <dt>{ "Drag a node" }</dt>
-                    <dd>{ "Move it to another side of the partition (Shift+M)" }</dd>
+                    <dd>{ "Move it to another side of the partition" }</dd>
                 </div>
             </dl>
             <h3 class="panel-title">{ "Workbench, for the exercises" }</h3>

@@ -36,3 +36,16 @@ actions! {
     Tool(ToolAction),
     Page(PageAction),
 }
+
+impl Action {
+    /// Whether it leaves the run as it is: it moves the playhead, or shows or hides something.
+    pub(super) const fn only_shows(self) -> bool {
+        match self {
+            Self::Playback(_) | Self::View(_) | Self::Export(_) | Self::Page(_) => true,
+            Self::Fault(_) | Self::Run(_) | Self::Question(_) => false,
+            Self::Dialog(action) => !matches!(action, DialogAction::NewTalk),
+            Self::Comparison(action) => !matches!(action, ComparisonAction::EndComparison),
+            Self::Tool(action) => matches!(action, ToolAction::Editor),
+        }
+    }
+}

@@ -58,6 +58,17 @@ impl Key {
         self.modifiers == Modifiers::None && self.name.chars().count() == 1 && self.name != " "
     }
 
+    /// F1 to F12, with any modifiers.
+    pub(super) const fn is_function_key(&self) -> bool {
+        matches!(self.name.as_bytes(), [b'F', b'1'..=b'9', ..])
+    }
+
+    /// Whether nobody presses it to write or correct a text, unlike a capital, Enter or Backspace.
+    pub(super) const fn is_no_part_of_typing(&self) -> bool {
+        self.is_function_key()
+            || matches!(self.modifiers, Modifiers::Control | Modifiers::ControlShift)
+    }
+
     pub(super) fn matches(&self, press: &KeyPress) -> bool {
         let modifiers = match (press.control, press.shift) {
             (false, false) => Modifiers::None,

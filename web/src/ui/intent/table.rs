@@ -1,4 +1,11 @@
 //! The table of all actions: their labels, descriptions and keys.
+//!
+//! Invariant: no key that occurs in typing changes the run, because people type at a node without
+//! looking for a field. A row that breaks this does not compile.
+//!
+//! Such actions have function keys, which are the same in every layout. Alt would not do, because
+//! it types letters on a Mac. Left to the browser and the desktop are F1, F3, F6, F7 and F10 to F12,
+//! and every function key with Ctrl alone or with Alt.
 
 use super::action::Action;
 use super::comparison::ComparisonAction;
@@ -54,6 +61,12 @@ const fn row(
     help: &'static str,
     keys: &'static [Key],
 ) -> ActionInfo {
+    let mut index = 0;
+    while index < keys.len() {
+        let is_safe = action.only_shows() || keys[index].is_no_part_of_typing();
+        assert!(is_safe, "an action that changes the run needs a function key, or Ctrl");
+        index += 1;
+    }
     ActionInfo { action, id, label, help, keys, section: HelpSection::View, repeats: false }
 }
 
@@ -117,24 +130,24 @@ table! {
     Question(QuestionAction::CheckTask) => row("check-task", "Check", "Run to the end without further changes, and see whether the challenge is solved", &[]).in_section(HelpSection::Playback),
     Question(QuestionAction::RetryTask) => row("retry-task", "Try again", "Undo your changes and return to the start of the challenge", &[]).in_section(HelpSection::Playback),
     Dialog(DialogAction::PlayUntil) => row("until", "Play until…", "Play until a chosen event", &[key("u")]).in_section(HelpSection::Playback),
-    Run(RunAction::Whiteboard) => row("whiteboard", "Whiteboard", "Stop the clock and steer the run by moves, or let the clock run again", &[key("y")]).in_section(HelpSection::Playback),
-    Fault(FaultAction::Crash) => row("crash", "Crash", "Crash or restart the selected node, or the leader", &[key("x"), key("F8")]).in_section(HelpSection::Faults),
-    Fault(FaultAction::Isolate) => row("cut", "Isolate", "Isolate the selected node, or reconnect it", &[key("p")]).in_section(HelpSection::Faults),
+    Run(RunAction::Whiteboard) => row("whiteboard", "Whiteboard", "Stop the clock and steer the run by moves, or let the clock run again", &[key("F4")]).in_section(HelpSection::Playback),
+    Fault(FaultAction::Crash) => row("crash", "Crash", "Crash or restart the selected node, or the leader", &[key("F8")]).in_section(HelpSection::Faults),
+    Fault(FaultAction::Isolate) => row("cut", "Isolate", "Isolate the selected node, or reconnect it", &[shift("F8")]).in_section(HelpSection::Faults),
     Dialog(DialogAction::Partition) => row("partition", "Partition…", "Choose the nodes to cut off from the rest", &[shift("x")]).in_section(HelpSection::Faults),
-    Fault(FaultAction::MoveNode) => row("move-node", "Move to the next side", "Move the selected node to the next side of the partition, or start one with it", &[shift("m")]).in_section(HelpSection::Faults),
-    Fault(FaultAction::Slow) => row("slow", "Slow", "Multiply the selected node's network latency by ten, or restore it", &[key("s")]).in_section(HelpSection::Faults),
-    Fault(FaultAction::PauseNode) => row("pause-node", "Pause node", "Pause or resume the selected node's process", &[key("z")]).in_section(HelpSection::Faults),
-    Fault(FaultAction::JumpClock) => row("jump-clock", "Jump clock", "Move the selected node's wall clock forward, in a system that reads it", &[key("k")]).in_section(HelpSection::Faults),
+    Fault(FaultAction::MoveNode) => row("move-node", "Move to the next side", "Move the selected node to the next side of the partition, or start one with it", &[control_shift("F8")]).in_section(HelpSection::Faults),
+    Fault(FaultAction::Slow) => row("slow", "Slow", "Multiply the selected node's network latency by ten, or restore it", &[shift("F7")]).in_section(HelpSection::Faults),
+    Fault(FaultAction::PauseNode) => row("pause-node", "Pause node", "Pause or resume the selected node's process", &[control_shift("F7")]).in_section(HelpSection::Faults),
+    Fault(FaultAction::JumpClock) => row("jump-clock", "Jump clock", "Move the selected node's wall clock forward, in a system that reads it", &[control_shift("F9")]).in_section(HelpSection::Faults),
     View(ViewAction::Faults) => row("faults", "All faults…", "List all faults", &[key("m")]).in_section(HelpSection::Faults),
     Page(PageAction::Menu) => row("menu", "Menu", "Open the context menu of the selection", &[key("ContextMenu"), shift("F10")]).in_section(HelpSection::Faults),
-    Fault(FaultAction::HealAll) => row("heal-all", "Heal all", "Heal all faults and restart crashed nodes", &[key("h")]).in_section(HelpSection::Faults),
+    Fault(FaultAction::HealAll) => row("heal-all", "Heal all", "Heal all faults and restart crashed nodes", &[key("F9")]).in_section(HelpSection::Faults),
     Fault(FaultAction::Undo) => row("undo", "Undo", "Undo your last fault, command or new seed", &[control("z")]).in_section(HelpSection::Faults).repeating(),
     Fault(FaultAction::Redo) => row("redo", "Redo", "Redo it", &[control_shift("z"), control("y")]).in_section(HelpSection::Faults).repeating(),
-    Run(RunAction::BackToScript) => row("back-to-plan", "Back to the script", "Undo all your changes and return to where you left the scenario", &[key("j")]).in_section(HelpSection::Faults),
+    Run(RunAction::BackToScript) => row("back-to-plan", "Back to the script", "Undo all your changes and return to where you left the scenario", &[shift("F9")]).in_section(HelpSection::Faults),
     Comparison(ComparisonAction::CompareWithBaseline) => row("baseline", "Compare with the baseline", "Show the same run without your last fault beside this one, or hide it", &[shift("c")]).in_section(HelpSection::Faults),
     Run(RunAction::Restart) => row("reset", "Restart", "Restart this run without your faults and commands", &[]).in_section(HelpSection::Run),
     Run(RunAction::StartAgain) => row("start-again", "Start again", "Go back to the first stop", &[]).in_section(HelpSection::Run),
-    Run(RunAction::NewSeed) => row("new-seed", "Restart with a new seed", "Restart with a new random seed", &[key("n")]).in_section(HelpSection::Run),
+    Run(RunAction::NewSeed) => row("new-seed", "Restart with a new seed", "Restart with a new random seed", &[shift("F4")]).in_section(HelpSection::Run),
     Run(RunAction::PreviousRun) => row("earlier-run", "Reopen the previous run", "Return to the run that this one replaced", &[]).in_section(HelpSection::Run),
     Page(PageAction::System) => row("system", "System", "Choose a system", &[key("a")]).in_section(HelpSection::Run),
     Dialog(DialogAction::Lessons) => row("lessons", "Lessons", "Follow the course, from clocks to consensus", &[shift("l")]).in_section(HelpSection::Run),
@@ -189,7 +202,7 @@ table! {
     Dialog(DialogAction::QrCode) => row("qr-code", "QR code", "Show a QR code of this moment; in a deck also Q", &[shift("q")]).in_section(HelpSection::Decks),
     Page(PageAction::Print) => row("print", "Print handout", "Print the picture and caption of each stop", &[]).in_section(HelpSection::Decks),
     Dialog(DialogAction::AddPause) => row("add-pause", "Add a stop here", "Add a caption, a question or a challenge at this moment", &[shift("p")]).in_section(HelpSection::Decks),
-    Tool(ToolAction::AddToDeck) => row("add-to-deck", "Add to a talk", "Make the run on screen a slide of your talk", &[shift("a")]).in_section(HelpSection::Decks),
+    Tool(ToolAction::AddToDeck) => row("add-to-deck", "Add to a talk", "Make the run on screen a slide of your talk", &[shift("F2")]).in_section(HelpSection::Decks),
     Dialog(DialogAction::DeckEditor) => row("deck-editor", "Your talk", "Make a talk: add, edit, present and send its slides", &[shift("e")]).in_section(HelpSection::Decks),
     Dialog(DialogAction::NewTalk) => row("new-talk", "Start a new talk", "Start another talk; your present one is kept", &[]).in_section(HelpSection::Decks),
     Tool(ToolAction::PresentDraft) => row("present-draft", "Present", "Present your talk from its first slide", &[]).in_section(HelpSection::Decks),

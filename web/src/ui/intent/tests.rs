@@ -41,8 +41,11 @@ fn shortcuts_yield_to_focused_element() {
     for (key, focus, expected) in [
         (" ", Focus::Page, Some(Action::Playback(PlaybackAction::PlayPause))),
         (" ", Focus::Button, None),
-        ("x", Focus::Button, Some(Action::Fault(FaultAction::Crash))),
-        ("x", Focus::Field, None),
+        ("g", Focus::Button, Some(Action::Dialog(DialogAction::Gallery))),
+        ("g", Focus::Field, None),
+        ("F8", Focus::Field, Some(Action::Fault(FaultAction::Crash))),
+        ("F9", Focus::Field, Some(Action::Fault(FaultAction::HealAll))),
+        ("F5", Focus::Field, None),
         ("Escape", Focus::Field, Some(Action::Page(PageAction::Escape))),
         ("ArrowLeft", Focus::Tab, None),
         ("ArrowLeft", Focus::Select, None),
@@ -60,7 +63,8 @@ fn shortcuts_yield_to_focused_element() {
 #[test]
 fn single_keys_can_be_disabled() {
     for (key, expected) in [
-        ("x", None),
+        ("g", None),
+        ("F8", Some(Action::Fault(FaultAction::Crash))),
         ("1", None),
         ("?", None),
         (" ", Some(Action::Playback(PlaybackAction::PlayPause))),

@@ -59,7 +59,7 @@ pub(crate) fn row(
                 class="button small"
                 disabled={index == scripted}
                 title={format!(
-                    "Return to {}, with the captions of the slide (J)",
+                    "Return to {}, with the captions of the slide (Shift+F9)",
                     runs.values[scripted].label,
                 )}
                 onclick={intent.reform(move |_| move_to(scripted))}
