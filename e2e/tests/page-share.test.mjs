@@ -15,7 +15,7 @@ const clipboard = (page) => page.evaluate(() => navigator.clipboard.readText());
 test("a slide with a fault is copied by keyboard, and opens in a fresh profile", async () => {
   const prepare = (page) => page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   const page = await synod.openPage({ hash: STOP, prepare });
-  for (const key of ["1", "x", "l", "Enter"]) {
+  for (const key of ["1", "F8", "l", "Enter"]) {
     await page.keyboard.press(key);
   }
   await page.waitForSelector("#do-copy:has-text('Copied')");
@@ -36,6 +36,17 @@ test("a slide with a fault is copied by keyboard, and opens in a fresh profile",
   await eventually.equal(() => clipboard(page), `<script src="${url}embed.js"></script><synod-run src="${url}#deck=raft&amp;arrows=stops"></synod-run>`);
   await page.click("dialog #do-qr-code");
   await eventually.equal(() => page.innerText(".qr-link"), `${url}#deck=raft`);
+  await page.done();
+});
+
+test("the reader of a playground sees its note", async () => {
+  const page = await synod.openPage({ hash: "play=raft" });
+  await page.keyboard.press("l");
+  await page.click("#share-show-more");
+  await page.getByLabel("Note for the reader").fill("Crash the leader twice.");
+  const reader = await synod.openPage({ hash: new URL(await page.inputValue("#share-link")).hash, home: true });
+  await reader.getByText("From the author of this run: Crash the leader twice.").waitFor();
+  await reader.done();
   await page.done();
 });
 

@@ -32,7 +32,7 @@ use self::open_runs::OpenRuns;
 use self::player::{Mode, Player};
 pub(crate) use self::rerun::{CodeError, OnFailure};
 use crate::pane::Pane;
-use crate::pane::run::{Origin, Run};
+use crate::pane::run::Run;
 use crate::ui::effect::{Derived, Effect, Effects};
 
 /// The open runs and their player.
@@ -87,8 +87,7 @@ impl Session {
 
     /// Replaces the active run. It opens paused at its saved position, or plays from its start.
     pub(crate) fn replace_active(&mut self, run: Run, fx: &mut Effects) {
-        let is_external = matches!(run.origin, Origin::Link | Origin::LinkWithStops | Origin::File);
-        fx.push(Effect::Notify(run.author_note().filter(|_| is_external)));
+        fx.push(Effect::Notify(None));
         fx.push(Effect::ScrollDrawerToTop);
         fx.push(Effect::ResetEventLogScroll);
         fx.invalidate(Derived::Title);

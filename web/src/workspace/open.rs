@@ -151,7 +151,7 @@ impl Workspace {
         if fx.report(result).is_some() {
             let number = index + 1;
             fx.notify(format!(
-                "Slide {number} is saved. This run is not in your talk: Shift+A adds it"
+                "Slide {number} is saved. This run is not in your talk: Shift+F2 adds it"
             ));
         }
     }
@@ -276,6 +276,7 @@ impl Workspace {
         let runs = run::linked_runs(link).map_err(|error| report(error, fx))?;
         let origin = Origin::of_link(link);
         self.open(runs.first.clone(), origin, fx).inspect_err(|error| fx.notify(error.clone()))?;
+        fx.push(Effect::Notify(self.pane().run.author_note()));
         self.session.open_second_run(runs, fx);
         // A file does not record the view.
         if origin != Origin::File {

@@ -97,7 +97,7 @@ fn toast(text: &AttrValue, intent: &Callback<Intent>) -> Html {
 /// The note in a link or file. It is marked as a quotation, because it is untrusted.
 fn author_note(note: &AttrValue, intent: &Callback<Intent>) -> Html {
     html! {
-        <div class="notice toast is-note">
+        <div class="notice toast">
             <p>{ "From the author of this run: " }<q>{ note.clone() }</q></p>
             { dismiss(intent) }
         </div>
