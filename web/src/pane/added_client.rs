@@ -7,9 +7,11 @@
 use playback::{OpensAt, Seek, Simulation};
 use run_format::{SavedRun, Setting};
 use scene::Window;
+use system_api::Playground;
 use view_model::{ActionStatus, SettingForm, SettingKind};
 
 use super::run::Run;
+use crate::base::ByAddress;
 
 /// The key of the setting that counts the clients.
 pub(crate) const CLIENTS: &str = "clients";
@@ -28,14 +30,45 @@ impl Run {
         let count = count.ok_or("This run has the most clients that its system allows")?;
         let mut saved = self.save(OpensAt::Start);
         catalog::change_setting(&mut saved, CLIENTS, &count.to_string())?;
-        Ok(Self { has_added_clients: true, ..self.played_again(saved.config)? })
+        Ok(Self { added_clients: self.added_clients + 1, ..self.played_again(saved.config)? })
     }
 
-    /// This run at the same moment, with the clients that it was opened with. `None` if none was
-    /// added, or if an intervention needs one.
-    pub(crate) fn without_added_clients(&mut self) -> Option<Self> {
-        let config = self.has_added_clients.then(|| self.saved.config.clone())?;
-        self.played_again(config).ok()
+    /// This run at the same moment, without the added clients that nothing needs any more. `None` if
+    /// it has no such client.
+    pub(crate) fn without_unused_clients(&mut self) -> Option<Self> {
+        let (count, unused) = (self.simulation.faults().clients().len(), self.unused_clients());
+        if unused == 0 {
+            return None;
+        }
+        if unused == self.added_clients {
+            return self.played_again(self.saved.config.clone()).ok();
+        }
+        let mut saved = self.without_interventions();
+        catalog::change_setting(&mut saved, CLIENTS, &(count - unused).to_string()).ok()?;
+        let mut run = self.played_again(saved.config.clone()).ok()?;
+        match self.added_clients.checked_sub(unused) {
+            Some(left) => run.added_clients = left,
+            // They came with a link or a reload, and a restart must not bring them back.
+            None => run.saved = ByAddress::new(saved),
+        }
+        Some(run)
+    }
+
+    /// How many of the last clients were added, and occur in no command.
+    fn unused_clients(&self) -> usize {
+        let names = self.simulation.faults().client_names();
+        let is_scripted =
+            |name: &String| self.saved.script.iter().any(|action| mentions(action.command(), name));
+        // A saved run does not say which clients were added. But the script of a playground lets each
+        // of its own stand as a candidate, except on the whiteboard, where it lets none.
+        let scripts_all = self.simulation.playground().is_some_and(Playground::has_only_candidates)
+            && names.first().is_some_and(is_scripted);
+        let removable = if scripts_all { names.len() } else { self.added_clients };
+        let interventions = self.simulation.interventions();
+        let is_unused = |name: &&String| {
+            !is_scripted(name) && !interventions.iter().any(|made| mentions(&made.command, name))
+        };
+        names.iter().rev().take(removable).take_while(is_unused).count()
     }
 
     /// Interventions after the playhead are left out, as by any other change of the past.
@@ -79,6 +112,10 @@ impl Run {
             ..run
         })
     }
+}
+
+fn mentions(command: &str, node: &str) -> bool {
+    command.split(|character: char| !character.is_alphanumeric()).any(|word| word == node)
 }
 
 /// The times of the script's stops up to the playhead, in order.

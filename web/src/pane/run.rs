@@ -28,8 +28,8 @@ pub(crate) struct Run {
     /// The code in the editor, while it differs from the code that is simulated.
     pub(crate) edited: Option<Program>,
     pub(crate) origin: Origin,
-    /// Whether the simulation has more clients than `saved`, because the user has added candidates.
-    pub(crate) has_added_clients: bool,
+    /// How many more clients the simulation has than `saved`, because the user has added candidates.
+    pub(crate) added_clients: usize,
     /// The settings that differ from the defaults.
     pub(crate) changed_settings: ByAddress<Vec<SettingForm>>,
     /// Warnings about unknown nodes and unused settings.
@@ -110,7 +110,7 @@ impl Run {
             changed_lines: OnceCell::new(),
             saved: ByAddress::new(saved),
             edited: None,
-            has_added_clients: false,
+            added_clients: 0,
             simulation,
             system,
             origin,

@@ -1,4 +1,4 @@
-//! Adds a client for a new candidate, and removes it again when the run returns to its script.
+//! Adds a client for a new candidate, and removes it again when that is undone.
 
 use run_format::Action;
 use scene::Window;
@@ -34,10 +34,10 @@ impl Session {
         self.inject(&command, fx);
     }
 
-    /// Gives each run the clients that it was opened with, unless an intervention needs the others.
+    /// Removes the added clients that no intervention needs.
     pub(super) fn remove_added_clients(&mut self, fx: &mut Effects) {
         for pane in self.runs.iter_mut() {
-            if let Some(run) = pane.run.without_added_clients() {
+            if let Some(run) = pane.run.without_unused_clients() {
                 pane.load_variant(run);
                 fx.invalidate(Derived::Panels);
                 fx.invalidate(Derived::AltText);

@@ -76,7 +76,7 @@ impl Session {
         if let Some(comparison) = self.runs.comparison.as_mut().filter(|_| is_mirrored) {
             comparison.mirror_change(change, latest_us);
         }
-        if change == RunEdit::Undo && latest_intervention_us(&mut self.runs.active).is_none() {
+        if change == RunEdit::Undo {
             self.remove_added_clients(fx);
         }
         self.after_change(fx);

@@ -13,6 +13,7 @@ mod rules;
 mod sentences;
 mod show;
 mod status;
+mod typing;
 mod visitor;
 
 use std::cell::Cell;
@@ -26,8 +27,9 @@ use view_model::Selection;
 use crate::features::playground::sizes;
 use crate::ports::frames::AnimationFrame;
 use crate::test_support::{address, last_notice, workspace};
-use crate::ui::effect::Effects;
+use crate::ui::effect::{Effect, Effects};
 use crate::ui::intent::{FaultAction, FaultIntent, PlaybackAction, PlaygroundIntent};
+use crate::ui::notice::Notice;
 use crate::workspace::Workspace;
 
 const FRAME_MS: f64 = 250.0;
@@ -392,6 +394,45 @@ fn two_liars_can_fool_a_client_which_halts_nothing() {
     user.act(|page, fx| page.session.seek(Seek::To(2_000_000), fx));
     assert!(user.0.pane().data.frame.violation.is_some());
     assert!(user.0.playgrounds.autopilot.has_chaos() && user.0.session.player.is_playing());
+}
+
+#[test]
+fn undo_removes_each_added_candidate_also_after_a_reload() {
+    for is_reloaded in [false, true] {
+        let mut user = User::play("zookeeper");
+        user.inject("crash s1");
+        user.row(PlaygroundIntent::AddCandidate);
+        user.row(PlaygroundIntent::AddCandidate);
+        if is_reloaded {
+            user = User::open(&address(&user.0));
+        }
+        for expected in ["4 candidates", "3 candidates", "3 candidates"] {
+            user.act(Workspace::undo);
+            assert_eq!(user.sizes()[1].label, expected, "reloaded: {is_reloaded}");
+        }
+        user.act(Workspace::restart_with_new_seed);
+        assert_eq!(user.sizes()[1].label, "3 candidates", "reloaded: {is_reloaded}");
+    }
+}
+
+#[test]
+fn link_shows_its_note_once() {
+    let mut author = User::play("raft");
+    let saved = run_format::SavedRun {
+        about: "Crash s1".to_owned(),
+        ..author.0.pane().run.save(OpensAt::Playhead)
+    };
+    author.act(|page, fx| page.enter_playground(saved, fx).unwrap());
+    let shown = Effect::Notify(Some(Notice::AuthorNote("Crash s1".into())));
+
+    let (mut reader, fx) = (workspace(""), &mut Effects::default());
+    reader.open_text(&address(&author.0), fx);
+    let last = fx.queue.iter().rfind(|effect| matches!(effect, Effect::Notify(_)));
+    assert!(reader.playground().is_some() && last == Some(&shown));
+
+    let fx = &mut Effects::default();
+    reader.restart_with_new_seed(fx);
+    assert!(!fx.queue.contains(&shown));
 }
 
 #[test]
