@@ -19,6 +19,8 @@ use crate::workspace::Workspace;
 pub(super) struct Help {
     /// The title of the run and its task, which tell when another challenge has opened.
     subject: (String, String),
+    /// Its hints. An author may make the same challenge again with others.
+    hints: Vec<String>,
     hints_shown: usize,
     is_open: bool,
     pub(super) shows_answer: bool,
@@ -60,8 +62,11 @@ impl Whiteboard {
         };
         let pane = workspace.pane();
         let (title, task) = (&pane.run.saved.title, &challenge.task.question);
-        if (&self.help.subject.0, &self.help.subject.1) != (title, task) {
-            self.help = Help { subject: (title.clone(), task.clone()), ..Help::default() };
+        let hints = &challenge.task.solution.hints;
+        let is_same_task = (&self.help.subject.0, &self.help.subject.1) == (title, task);
+        if !is_same_task || self.help.hints != *hints {
+            let subject = (title.clone(), task.clone());
+            self.help = Help { subject, hints: hints.clone(), ..Help::default() };
             self.search = None;
         }
         if challenge.is_solved
@@ -109,7 +114,15 @@ impl Whiteboard {
                 if kept == simulation.interventions_made() {
                     workspace.session.inject(&commands[0], fx);
                 } else {
-                    (kept..simulation.interventions().len()).for_each(|_| workspace.undo(fx));
+                    // Undoing a move may bring back those that it has replaced, so no count is known.
+                    let version = |page: &Workspace| page.pane().run.simulation.position().version;
+                    while kept < workspace.pane().run.simulation.timeline().intervention_count() {
+                        let before = version(workspace);
+                        workspace.undo(fx);
+                        if version(workspace) == before {
+                            break;
+                        }
+                    }
                 }
                 fx.push(Effect::FocusAfterRender("do-hint"));
             }
@@ -128,7 +141,7 @@ impl Whiteboard {
         if was_closed && 0 < self.help.hints_shown {
             return;
         }
-        if self.help.hints_shown < challenge.task.solution.hints.len() {
+        if self.help.hints_shown < self.help.hints.len() {
             self.help.hints_shown += 1;
             return;
         }
@@ -159,8 +172,8 @@ impl Whiteboard {
             ),
             (None, 0) => (String::new(), Html::default()),
             (None, shown) => (
-                format!("Hint {shown} of {}", solution.hints.len()),
-                html! { <p>{ isolated(&solution.hints[shown - 1]) }</p> },
+                format!("Hint {shown} of {}", self.help.hints.len()),
+                html! { <p>{ isolated(&self.help.hints[shown - 1]) }</p> },
             ),
         };
         html! {
@@ -226,5 +239,37 @@ fn advice(
                 { label }
             </button>
         </>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use playback::OpensAt;
+    use run_format::file;
+
+    use super::*;
+    use crate::test_support::{MemoryStore, workspace};
+
+    #[test]
+    fn same_challenge_with_fewer_hints_starts_afresh() {
+        let fx = &mut Effects::default();
+        let mut page = workspace("#deck=challenges&slide=second-vote");
+        let mut run = page.pane().run.save(OpensAt::Start);
+        let mut board = Whiteboard::default();
+        for hints in [&["One", "Two"][..], &["One"]] {
+            let task = run.script.iter_mut().find(|action| action.is_task()).unwrap();
+            task.solution.hints = hints.iter().map(ToString::to_string).collect();
+            page.open_text(&file::write(&run), fx);
+            page.session.seek(playback::Seek::NextStop, fx);
+            page.session.finish_seek(fx);
+            page.refresh(fx);
+            board.follow_challenge(&page, &MemoryStore::default());
+            assert_eq!((board.help.hints_shown, board.help.is_open), (0, false));
+
+            for _ in hints {
+                board.handle_challenge(ChallengeIntent::Hint, &mut page, fx);
+            }
+            assert_eq!(board.help.hints_shown, hints.len());
+        }
     }
 }
