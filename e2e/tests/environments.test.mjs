@@ -79,6 +79,14 @@ test("from a disk, the first frame leads to the page in one file", async (t) => 
     await page.keyboard.press("Escape");
   });
 
+  let speaker;
+  async function replacesSpeaker(act) {
+    const previous = speaker;
+    [speaker] = await Promise.all([page.waitForEvent("popup"), act()]);
+    await eventually.match(() => speaker.textContent("#speaker-place"), /1 of 3/);
+    await eventually.ok(() => previous?.isClosed() ?? true);
+  }
+
   await t.test("a deck opens from a drop, with its speaker window", async () => {
     const deck = ["deck = 1", "[[slide]]", 'title = "One"', "[[slide]]", 'scenario = "leader-crash"', "[[slide]]", 'scenario = "duel"'];
     await page.evaluate((text) => {
@@ -87,8 +95,25 @@ test("from a disk, the first frame leads to the page in one file", async (t) => 
       document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
     }, deck.join("\r\n"));
     await eventually.equal(async () => (await place(page)).slide, "1 of 3");
-    const [speaker] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("Shift+S")]);
+    await replacesSpeaker(() => page.keyboard.press("Shift+S"));
     await eventually.equal(() => speaker.locator(".speaker").evaluate((it) => getComputedStyle(it).display), "grid");
+  });
+
+  await t.test("after a reload of either window, a new speaker window goes on", async () => {
+    await replacesSpeaker(() => page.reload());
+    await replacesSpeaker(() => speaker.evaluate(() => void setTimeout(() => location.reload())));
+  });
+
+  await t.test("if the browser blocks that one, the page says how to open it", async () => {
+    // Like a blocker of pop-ups, this allows only the call that finds the existing window.
+    await page.addInitScript(() => {
+      const open = window.open.bind(window);
+      let calls = 0;
+      window.open = (...args) => (calls++ === 0 ? open(...args) : null);
+    });
+    await page.reload();
+    await page.getByText("The speaker window is closed. Press Notes (Shift+S)").waitFor();
+    await eventually.ok(() => speaker.isClosed());
   });
 });
 

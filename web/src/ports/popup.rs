@@ -49,21 +49,15 @@ impl Popup {
         keys: Callback<KeyPress, bool>,
         tick: Callback<()>,
     ) -> Option<Self> {
-        let features = "popup,width=1100,height=680";
-        let window = window().open_with_url_and_target_and_features("", NAME, features).ok()??;
+        // The first attempt may find the window of before a reload, and have to close it.
+        let window = open_readable().or_else(open_readable)?;
         let ticks = Interval::new(TICK_MS, move || tick.emit(()));
         Some(Self { window, title, sections, buttons, keys, filled: None, _ticks: ticks })
     }
 
     /// Builds the content if the window lacks it, and returns whether it did.
     pub(crate) fn refill(&mut self) -> bool {
-        // A page from a file has another origin after each reload, and then may not read its window.
-        let Ok(document) = Reflect::get(&self.window, &"document".into()) else {
-            self.filled = None;
-            drop(self.window.location().set_href("about:blank"));
-            return false;
-        };
-        let document: Document = document.unchecked_into();
+        let Some(document) = document_of(&self.window) else { return false };
         if self.filled.as_ref().is_some_and(|(filled, _)| *filled == document) {
             return false;
         }
@@ -90,6 +84,11 @@ impl Popup {
     /// Whether the user has closed the window.
     pub(crate) fn is_closed(&self) -> bool {
         self.window.closed().unwrap_or(true)
+    }
+
+    /// Whether this page can no longer fill the window, so that only a new one helps.
+    pub(crate) fn is_lost(&self) -> bool {
+        document_of(&self.window).is_none()
     }
 
     /// Sets the text of a section.
@@ -122,6 +121,22 @@ impl Drop for Popup {
     fn drop(&mut self) {
         drop(self.window.close());
     }
+}
+
+/// Finds the window by its name, or opens it. One that this page may not read is closed.
+fn open_readable() -> Option<Window> {
+    let features = "popup,width=1100,height=680";
+    let popup = window().open_with_url_and_target_and_features("", NAME, features).ok()??;
+    if document_of(&popup).is_none() {
+        drop(popup.close());
+        return None;
+    }
+    Some(popup)
+}
+
+/// `None` if the window has another origin. For a page from a file it has, once either is reloaded.
+fn document_of(popup: &Window) -> Option<Document> {
+    Reflect::get(popup, &"document".into()).ok().map(JsCast::unchecked_into)
 }
 
 fn append(

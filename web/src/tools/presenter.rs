@@ -89,7 +89,7 @@ impl Presenter {
     pub(crate) fn open_speaker_window(&mut self, remote: Remote, fx: &mut Effects) {
         self.speaker_window = SpeakerWindow::open(remote, self.speaker_window.take());
         if self.speaker_window.is_none() {
-            fx.notify("Allow pop-ups for this page to open the speaker window");
+            fx.notify("The speaker window is closed. Press Notes (Shift+S), or allow pop-ups for this page");
         }
     }
 

@@ -52,6 +52,7 @@ pub(crate) struct Remote {
 /// An open speaker window. Dropping it closes the window.
 pub(crate) struct SpeakerWindow {
     popup: Popup,
+    intent: Callback<Intent>,
     opened_ms: f64,
     /// What the preview shows. Drawing it replays the slide, so that happens only on a change.
     previewed: Option<Previewed>,
@@ -80,7 +81,7 @@ impl SpeakerWindow {
             (action_info(action).id, label, intent.reform(move |()| Intent::Do(action)))
         });
         let popup = Popup::open("Speaker · Synod", &SECTIONS, buttons.into(), on_key, on_tick)?;
-        Some(Self { popup, opened_ms, previewed: None })
+        Some(Self { popup, intent, opened_ms, previewed: None })
     }
 
     /// The seconds on the clock of the open window, also after a reload.
@@ -93,6 +94,9 @@ impl SpeakerWindow {
     }
 
     pub(super) fn update(&mut self, workspace: &mut Workspace, on_screen: String) {
+        if self.popup.is_lost() {
+            return self.intent.emit(Intent::of(PageAction::Speaker));
+        }
         if self.popup.refill() {
             self.previewed = None;
         }
