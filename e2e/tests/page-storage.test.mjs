@@ -160,7 +160,7 @@ const REPLACEMENTS = {
     await openExercises(page);
     await page.click("#exercise-raft");
   },
-  "a new seed": (page) => page.keyboard.press("n"),
+  "a new seed": (page) => page.keyboard.press("Shift+F4"),
   "the end of the comparison": (page) => page.dispatchEvent("#do-alone", "click"),
 };
 
@@ -190,7 +190,7 @@ test("Back returns to a replaced run without storage", async () => {
   const page = await synod.openPage({ prepare: (page) => page.addInitScript(deny) });
   await api(page).inject("crash s1");
   const original = await run(page);
-  await page.keyboard.press("n");
+  await page.keyboard.press("Shift+F4");
   await eventually.notEqual(() => run(page), original);
   await page.goBack();
   await eventually.equal(() => run(page), original);
@@ -312,6 +312,24 @@ test("a deck follows another tab, whose edit is one step of Undo", async () => {
   await reload(page);
   await page.keyboard.press("Shift+E");
   assert.deepEqual([await slides(page), await versions(page)], [["First", "From B"], []]);
+  await page.done();
+});
+
+test("typing stays in its slide when another tab moves that", async () => {
+  const page = await synod.openPage();
+  await page.keyboard.press("Shift+E");
+  await addCard(page, "First");
+  await page.click("#deck-add");
+  await page.click("#deck-add-card");
+  await page.fill("#slide-title", "Second");
+  await page.evaluate(() => {
+    localStorage.setItem("synod.deck", 'deck = 1\n[[slide]]\ntitle = "Second"\n[[slide]]\ntitle = "First"\n');
+    dispatchEvent(new StorageEvent("storage"));
+  });
+  await eventually.deepEqual(() => slides(page), ["Second", "First"]);
+  await page.keyboard.press("End");
+  await page.keyboard.type(" part");
+  await eventually.deepEqual(() => slides(page), ["Second part", "First"]);
   await page.done();
 });
 

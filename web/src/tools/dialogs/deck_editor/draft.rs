@@ -30,6 +30,8 @@ pub(crate) struct DeckDraft<S = StorageArea> {
     pub(crate) panel: Panel,
     /// The slide whose fields are shown.
     pub(super) selected: Option<usize>,
+    /// How often another slide was selected. Its fields last as long as this stays, wherever it moves.
+    pub(super) selections: usize,
     /// The stops of that slide, if it has a run.
     pub(super) row: Option<StopRow>,
     /// Whether storing the latest version failed.
@@ -74,6 +76,7 @@ impl<S: Store> DeckDraft<S> {
             undo_stack,
             panel,
             selected,
+            selections: 0,
             row,
             is_unsaved,
             notes_in_link,
@@ -108,7 +111,8 @@ impl<S: Store> DeckDraft<S> {
     ) {
         match deck::read(&file) {
             Ok(deck) => {
-                self.selected.take_if(|index| deck.slides.len() <= *index);
+                self.selected =
+                    self.selected.and_then(|index| find_again(&self.normalized(), index, &deck));
                 let previous = std::mem::replace(&mut self.copy, deck.into());
                 self.typing = None;
                 if revision == Revision::Replacement {
@@ -163,6 +167,7 @@ impl<S: Store> DeckDraft<S> {
     }
 
     pub(crate) fn select(&mut self, index: Option<usize>) {
+        self.selections += usize::from(self.selected != index);
         (self.panel, self.selected) = (Panel::Slides, index);
         self.play_selected();
     }
@@ -195,6 +200,7 @@ impl<S: Store> DeckDraft<S> {
             }
             Edit::AddCard => {
                 (self.panel, self.selected) = (Panel::Slides, Some(count));
+                self.selections += 1;
                 copy.push(Content::Card(Card::default()).into());
                 fx.push(Effect::FocusAfterRender("slide-title"));
             }
@@ -409,6 +415,35 @@ pub(super) fn describe(Deck { title, slides, .. }: &Deck) -> String {
     format!("“{title}”, {count} {}", if count == 1 { "slide" } else { "slides" })
 }
 
+/// The index that a slide has in a version from another tab, unless it is gone or in doubt.
+fn find_again(before: &Deck, index: usize, after: &Deck) -> Option<usize> {
+    // Ids alone would not do: most are derived from the title, and numbered by their place.
+    let essence = |slide: &Slide| {
+        let mut slide = Slide { id: String::new(), ..slide.clone() };
+        if let Content::Card(card) = &mut slide.content {
+            // Moving a card to the front sets this.
+            card.omits_cover = false;
+        }
+        slide
+    };
+    let old: Vec<Slide> = before.slides.iter().map(essence).collect();
+    let new: Vec<Slide> = after.slides.iter().map(essence).collect();
+    let selected = old.get(index)?;
+    let unchanged = (0..new.len()).filter(|place| new[*place] == *selected);
+    if let Some(place) = unchanged.min_by_key(|place| place.abs_diff(index)) {
+        return Some(place);
+    }
+
+    // It has been edited or removed, so only a slide that is new can be it.
+    let changed: Vec<usize> = (0..new.len()).filter(|place| !old.contains(&new[*place])).collect();
+    let (old_ids, new_ids) = (before.ids(), after.ids());
+    if let Some(place) = changed.iter().find(|place| new_ids[**place] == old_ids[index]) {
+        return Some(*place);
+    }
+    // Another title gives another id.
+    (changed == [index] && new.len() == old.len()).then_some(index)
+}
+
 /// The index that a slide has after a removal, unless it is the removed one.
 fn after_removal(index: usize, removed: usize) -> Option<usize> {
     (index != removed).then(|| index - usize::from(removed < index))
@@ -517,6 +552,34 @@ mod tests {
         assert!(!load(&tab_store).undo_stack.is_empty());
         apply(&mut load(&MemoryStore::default()), [Edit::AddCard]);
         assert!(load(&tab_store).undo_stack.is_empty());
+    }
+
+    #[test]
+    fn selection_follows_its_slide_through_edits_of_another_tab() {
+        let set = |field, text: &str| Edit::SetText(field, text.to_owned());
+        let to_front = || Edit::Move { from: 2, to: 0 };
+        for (edits, expected) in [
+            (vec![to_front()], Some(0)),
+            (vec![Edit::Move { from: 3, to: 1 }], Some(3)),
+            (vec![Edit::Remove(0)], Some(1)),
+            (vec![Edit::Remove(2)], None),
+            (vec![set(Field::Title(2), "Other")], Some(2)),
+            (vec![set(Field::Title(0), "Other"), set(Field::Notes(2), "Other")], Some(2)),
+        ] {
+            let store = MemoryStore::default();
+            let mut editor = EditorState::load(store.clone(), MemoryStore::default());
+            let [mut here, mut there] =
+                [(); 2].map(|()| DeckDraft::new(store.clone(), MemoryStore::default()));
+            for (index, title) in ["Intro", "Step", "Step", "Step"].into_iter().enumerate() {
+                let notes = set(Field::Notes(index), &index.to_string());
+                apply(&mut here, [Edit::AddCard, set(Field::Title(index), title), notes]);
+            }
+            here.select(Some(2));
+            there.reload(&mut editor, &mut Effects::default());
+            apply(&mut there, edits.clone());
+            here.reload(&mut editor, &mut Effects::default());
+            assert_eq!(here.selected, expected, "{edits:?}");
+        }
     }
 
     #[test]
