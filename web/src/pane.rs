@@ -107,6 +107,16 @@ impl Pane {
         self.data.continue_picture(earlier);
     }
 
+    /// A built-in text with the user's names for the nodes.
+    pub(crate) fn with_names(&self, text: &str) -> String {
+        self.run.simulation.names().substitute(text)
+    }
+
+    /// The answer of **Show me**, while the run is paused on it.
+    pub(crate) fn answer(&self) -> Option<String> {
+        self.answered.map(|experiment| self.with_names(experiment.answer))
+    }
+
     /// Replaces the run by the same one with further stops. The picture stays as it is.
     pub(crate) fn load_script(&mut self, mut run: Run) {
         if self.table_room.is_planned {

@@ -36,7 +36,7 @@ pub(crate) enum CaptionText {
     /// The result of a move on the whiteboard, above the refusals.
     Move(view_model::Sentence, view_model::Sentence),
     /// The question of an experiment, above its answer.
-    Answer(&'static system_api::Experiment),
+    Answer { question: String, answer: String },
     /// A caption from the scenario's script, and the scenario's source.
     Scripted(AttrValue, AttrValue),
     /// The title and the description of a slide that has not started, or a remark on edited code.
@@ -62,7 +62,7 @@ impl CaptionText {
             | Self::Outcome(_)
             | Self::Playground { .. }
             | Self::Move(..)
-            | Self::Answer(_)
+            | Self::Answer { .. }
             | Self::Attempt(..)
             | Self::Pair(_) => "ltr",
         }
@@ -74,7 +74,7 @@ impl CaptionText {
             Self::Event(narration) | Self::Attempt(_, narration) => narration.headline.to_string(),
             Self::Playground { large, .. } => large.to_string(),
             Self::Move(result, refusals) => format!("{result} {refusals}"),
-            Self::Answer(experiment) => experiment.answer.to_owned(),
+            Self::Answer { answer, .. } => answer.clone(),
             Self::Outcome(lines) => {
                 format!("{} {}", lines.headline, lines.detail)
             }
@@ -248,11 +248,11 @@ fn content(
             </>
         },
         CaptionText::Move(result, refusals) => move_lines(result, refusals, scenes[0]),
-        CaptionText::Answer(experiment) => html! {
+        CaptionText::Answer { question, answer } => html! {
             <>
-                <p class="small-line">{ experiment.question }</p>
+                <p class="small-line">{ question.clone() }</p>
                 <p id="answer" class="headline">
-                    { spotlight::caption(experiment.answer, scenes) }
+                    { spotlight::caption(answer, scenes) }
                 </p>
             </>
         },
@@ -319,7 +319,7 @@ fn second_line(
         CaptionText::Outcome(_)
         | CaptionText::Playground { .. }
         | CaptionText::Move(..)
-        | CaptionText::Answer(_)
+        | CaptionText::Answer { .. }
         | CaptionText::Pair(_) => ("", ""),
         CaptionText::Scripted(..)
         | CaptionText::SlideIntro(..)

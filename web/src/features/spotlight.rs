@@ -21,8 +21,8 @@ pub(crate) fn refresh(session: &mut Session, view: &ViewState) {
     let runs = &mut session.runs;
     let arrangement = view.arrangement(&runs.active);
     // Both runs of a comparison share one caption.
-    let cue = match runs.active.answered {
-        Some(experiment) => Some(Cue::Caption(experiment.answer.to_owned())),
+    let cue = match runs.active.answer() {
+        Some(answer) => Some(Cue::Caption(answer)),
         None => runs.in_order().iter().find_map(|pane| pane.run.simulation.captions().cue()),
     };
     let is_answer = runs.active.answered.is_some();

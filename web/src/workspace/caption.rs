@@ -138,7 +138,10 @@ impl Captions<'_> {
     pub(crate) fn text(&self) -> CaptionText {
         let is_on_whiteboard = self.pane.run.simulation.is_on_whiteboard();
         let text = match (self.playground, self.pane.answered) {
-            (Some(_), Some(experiment)) => CaptionText::Answer(experiment),
+            (Some(_), Some(experiment)) => CaptionText::Answer {
+                question: self.pane.with_names(experiment.question),
+                answer: self.pane.with_names(experiment.answer),
+            },
             (Some(playground), None) if !is_on_whiteboard => {
                 CaptionText::of_playground(playground, self.session)
             }

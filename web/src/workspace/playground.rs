@@ -125,9 +125,10 @@ impl Workspace {
 
     fn show_experiment(&mut self, fx: &mut Effects) {
         let Some((experiment, ready_us)) = self.playgrounds.suggested(self.pane()) else { return };
-        // It has none of the user's names for the nodes, because the answer would not.
         let saved = playground::start_for(self.pane().run.system.name, experiment);
-        let Some(saved) = fx.report(saved) else { return };
+        let Some(mut saved) = fx.report(saved) else { return };
+        saved.names.clone_from(self.pane().run.simulation.names());
+        catalog::drop_unused_names(&mut saved);
         // Undo leads to the user's own run, and not to that of an earlier show.
         if self.restarts.has_just_shown(&self.session) {
             self.reopen(saved, fx);

@@ -9,6 +9,8 @@ use crate::ui::intent::{Intent, PlaygroundIntent};
 /// One of the experiments of a playground.
 pub(crate) struct ListedExperiment {
     pub(crate) data: &'static system_api::Experiment,
+    /// Its task and its question, with the user's names for the nodes.
+    pub(crate) text: String,
     /// While **Show me** is on its way to the answer, the number of its step and how many it has.
     pub(crate) progress: Option<(usize, usize)>,
     pub(crate) number: usize,
@@ -50,7 +52,7 @@ impl ListedExperiment {
                         </button>
                         { " " }
                     }
-                    { format!("{} {}", self.data.task, self.data.question) }
+                    { self.text.clone() }
                 </p>
                 <button type="button" {id} {class} {title} onclick={send(pressed)}>
                     { label }

@@ -126,8 +126,10 @@ impl Playgrounds {
         let index = self.experiments.get(run.system.name).map_or(0, |turned| turned % count);
         let needs_new_start =
             self.used_run.as_ref() == Some(&run.saved) && pane.data.frame.can_undo;
+        let data = &playground.experiments[index];
         ListedExperiment {
-            data: &playground.experiments[index],
+            data,
+            text: pane.with_names(&format!("{} {}", data.task, data.question)),
             progress: self.show.as_ref().and_then(Show::progress),
             number: index + 1,
             count,

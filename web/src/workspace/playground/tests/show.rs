@@ -50,6 +50,20 @@ impl User {
 }
 
 #[test]
+fn keeps_the_display_names() {
+    let mut user = User::open("#play=pbft&try=lying-backup");
+    let names = [("s2", "Mallory"), ("c1", "Ada")].map(|(id, name)| (id.into(), name.into()));
+    user.act(|page, fx| page.rename(&names, fx).unwrap());
+    user.row(PlaygroundIntent::ShowMe);
+    user.reach_answer();
+    assert_eq!(user.0.pane().run.simulation.names().get("s2"), Some("Mallory"));
+    let task = user.0.playgrounds.experiment(user.0.playground().unwrap(), user.0.pane()).text;
+    for text in [task, user.screen()] {
+        assert!(text.contains("Ada") && !text.contains("c1") && !text.contains("s2"), "{text}");
+    }
+}
+
+#[test]
 fn time_stands_still_while_it_points() {
     let mut user = User::at_second_step();
     user.frames(8);
