@@ -188,11 +188,25 @@ test("Replace changes all matches in one step of Undo", async () => {
   await press(page, "Control+f");
   await page.keyboard.type("term");
   await page.fill("#code-replacement", "epoch");
-  await page.getByRole("button", { name: "Replace all with the same case" }).click();
+  await page.getByRole("button", { name: "Match case" }).click();
+  await page.getByText("1 of 2").waitFor();
+  await page.getByRole("button", { name: "Replace all matches" }).click();
   assert.equal(await code(page), "let epoch = 0;\nlet currentTerm = epoch;\n");
   await page.focus(EDITOR);
   await press(page, "Control+z");
   assert.equal(await code(page), "let term = 0;\nlet currentTerm = term;\n");
+  await page.done();
+});
+
+test("the Enter with which Safari confirms a word of an input method replaces nothing", async () => {
+  const page = await edit("a a a\n");
+  await press(page, "Control+f", "a");
+  await page.fill("#code-replacement", "b");
+  for (const keyCode of [229, 13]) {
+    await page.dispatchEvent("#code-replacement", "keydown", { key: "Enter", keyCode });
+    await page.evaluate(() => window.synod.settled());
+  }
+  await eventually.equal(() => code(page), "b a a\n");
   await page.done();
 });
 

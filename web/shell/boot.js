@@ -119,7 +119,9 @@ function isOurs(origin) {
 if (window.parent !== window) {
   addEventListener("click", (event) => submit(event, event.target.closest?.("button[type=submit], button:not([type])")));
   addEventListener("keydown", (event) => {
-    if (event.key === "Enter" && !event.isComposing && event.target instanceof HTMLInputElement) {
+    // Safari marks the Enter that confirms a word of an input method only by this code.
+    const isForInputMethod = event.isComposing || event.keyCode === 229;
+    if (event.key === "Enter" && !isForInputMethod && event.target instanceof HTMLInputElement) {
       submit(event, event.target);
     }
   });

@@ -100,6 +100,13 @@ pub(crate) fn is_in_select(event: &KeyboardEvent) -> bool {
     event.target_dyn_into::<HtmlSelectElement>().is_some()
 }
 
+/// Whether the key composes or confirms a word of an input method.
+pub(crate) fn is_for_input_method(event: &KeyboardEvent) -> bool {
+    // Safari ends the composition before the key that confirms it, and marks that only by this code.
+    const PROCESSED: u32 = 229;
+    event.is_composing() || event.key_code() == PROCESSED
+}
+
 /// Whether the key was pressed in an `<input>`.
 pub(crate) fn is_in_field(event: &KeyboardEvent) -> bool {
     event.target_dyn_into::<HtmlInputElement>().is_some()

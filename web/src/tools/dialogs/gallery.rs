@@ -105,7 +105,7 @@ pub(super) fn Gallery(props: &GalleryProps) -> Html {
     };
     let onkeydown = |event: KeyboardEvent| {
         // An input method uses the arrows to choose among its candidates.
-        if !event.is_composing() && focus::is_within(ARROW_STOPS) {
+        if !events::is_for_input_method(&event) && focus::is_within(ARROW_STOPS) {
             document::focus_by_arrow_key(&event, ARROW_STOPS);
         }
     };

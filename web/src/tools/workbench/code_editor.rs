@@ -30,7 +30,7 @@ use self::tokens::{Carry, TokenKind};
 use super::EDITOR_ID;
 use crate::base::{ByAddress, Direction};
 use crate::ports::text_area::{self, HistoryCommand, TextArea};
-use crate::ports::{document, keyboard};
+use crate::ports::{document, events, keyboard};
 
 const KEYS: &str = "Tab indents. To leave the editor, press Escape and then Tab.";
 
@@ -284,7 +284,7 @@ impl Editor {
 
     fn on_key(&self, event: &KeyboardEvent) {
         let key = event.key();
-        if key == "Shift" || event.is_composing() {
+        if key == "Shift" || events::is_for_input_method(event) {
             return;
         }
         self.awaits_checks.replace(key == "Enter" && (event.ctrl_key() || event.meta_key()));

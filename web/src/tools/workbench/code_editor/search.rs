@@ -1,4 +1,4 @@
-//! Finds and replaces text in the code, whatever the case of its letters from a to z.
+//! Finds and replaces text in the code. Unless told otherwise, it ignores the case of a to z.
 
 use std::ops::Range;
 
@@ -18,6 +18,7 @@ const MATCHES_MAX: usize = 2_000;
 pub(super) struct Search {
     pub(super) query: String,
     pub(super) replacement: String,
+    pub(super) matches_case: bool,
     /// The current match is the first from this offset on, or else the first of all.
     pub(super) from: usize,
 }
@@ -26,6 +27,7 @@ pub(super) struct Search {
 pub(super) enum Command {
     Type(String),
     TypeReplacement(String),
+    ToggleCase,
     Move(Direction),
     Replace(Scope),
     Close,
@@ -35,17 +37,25 @@ pub(super) enum Command {
 #[derive(Clone, Copy)]
 pub(super) enum Scope {
     Current,
-    /// All that have the case of the query, so that `term` leaves `currentTerm` alone.
     All,
 }
 
 impl Search {
+    /// The matches that are shown.
     fn matches(&self, text: &str) -> Vec<Range<usize>> {
+        self.first_matches(text, MATCHES_MAX)
+    }
+
+    fn first_matches(&self, text: &str, limit: usize) -> Vec<Range<usize>> {
         if self.query.is_empty() {
             return Vec::new();
         }
-        let (text, query) = (text.to_ascii_lowercase(), self.query.to_ascii_lowercase());
-        text.match_indices(&query).map(|(at, _)| at..at + query.len()).take(MATCHES_MAX).collect()
+        let (mut text, mut query) = (text.to_owned(), self.query.clone());
+        if !self.matches_case {
+            text.make_ascii_lowercase();
+            query.make_ascii_lowercase();
+        }
+        text.match_indices(&query).map(|(at, _)| at..at + query.len()).take(limit).collect()
     }
 
     fn index(&self, matches: &[Range<usize>]) -> usize {
@@ -62,6 +72,7 @@ impl Search {
         match command {
             Command::Type(query) => Some(Self { query, ..self.clone() }),
             Command::TypeReplacement(replacement) => Some(Self { replacement, ..self.clone() }),
+            Command::ToggleCase => Some(Self { matches_case: !self.matches_case, ..self.clone() }),
             Command::Replace(_) => Some(self.clone()),
             Command::Move(direction) => {
                 let matches = self.matches(text);
@@ -79,7 +90,15 @@ impl Search {
         let current = self.current(text)?;
         Some(match scope {
             Scope::Current => Edit::insert(current, self.replacement.clone()),
-            Scope::All => Edit::between(text, &text.replace(&self.query, &self.replacement)),
+            Scope::All => {
+                let (mut replaced, mut end) = (String::new(), 0);
+                for range in self.first_matches(text, usize::MAX) {
+                    replaced.extend([&text[end..range.start], &self.replacement]);
+                    end = range.end;
+                }
+                replaced.push_str(&text[end..]);
+                Edit::between(text, &replaced)
+            }
         })
     }
 
@@ -133,6 +152,16 @@ impl Search {
                     {oninput}
                 />
                 <span role="status">{ count }</span>
+                <button
+                    type="button"
+                    class="button quiet small"
+                    aria-label="Match case"
+                    title="Match case"
+                    aria-pressed={self.matches_case.to_string()}
+                    onclick={send.reform(|_| Command::ToggleCase)}
+                >
+                    { "Aa" }
+                </button>
                 { button("Previous match", "↑", || Command::Move(Direction::Previous), send) }
                 { button("Next match", "↓", || Command::Move(Direction::Next), send) }
                 { button("Close the search", "✕", || Command::Close, send) }
@@ -152,7 +181,7 @@ impl Search {
                         })}
                     />
                     { button("Replace this match", "Replace", replace_one, send) }
-                    { button("Replace all with the same case", "All", replace_all, send) }
+                    { button("Replace all matches", "All", replace_all, send) }
                 </div>
             </div>
         }
@@ -180,8 +209,11 @@ fn button(
 }
 
 fn command_of(event: &KeyboardEvent) -> Option<Command> {
+    if events::is_for_input_method(event) {
+        return None;
+    }
     let is_modified = event.ctrl_key() || event.meta_key();
-    let is_enter = events::is_in_field(event) && !is_modified && !event.is_composing();
+    let is_enter = events::is_in_field(event) && !is_modified;
     let is_replacement = events::is_in(event, REPLACEMENT_ID);
     let command = match event.key().as_str() {
         "Escape" => Command::Close,
@@ -215,14 +247,17 @@ mod tests {
     }
 
     #[test]
-    fn replaces_one_match_or_all_with_the_same_case() {
+    fn replaces_the_matches_that_it_finds() {
         let text = "term = currentTerm + term";
-        let search = Search { query: "term".to_owned(), replacement: "t".to_owned(), from: 18 };
-        let replaced = |scope| {
+        for (query, matches_case, scope, expected) in [
+            ("term", false, Scope::Current, "term = currentTerm + t"),
+            ("TERM", false, Scope::All, "t = currentt + t"),
+            ("term", true, Scope::All, "t = currentTerm + t"),
+        ] {
+            let (query, replacement) = (query.to_owned(), "t".to_owned());
+            let search = Search { query, replacement, matches_case, from: 18 };
             let Edit { range, text: new, .. } = search.replace(scope, text).unwrap();
-            [&text[..range.start], &new, &text[range.end..]].concat()
-        };
-        assert_eq!(replaced(Scope::Current), "term = currentTerm + t");
-        assert_eq!(replaced(Scope::All), "t = currentTerm + t");
+            assert_eq!([&text[..range.start], &new, &text[range.end..]].concat(), expected);
+        }
     }
 }

@@ -71,7 +71,7 @@ const SECTIONS: [(&str, Rows); 4] = [
         &[
             ("Ctrl+Enter, Ctrl+S", "Runs the checks; saves all files."),
             ("Ctrl+Z, Ctrl+Shift+Z", "Undoes an edit of this file; redoes it."),
-            ("Ctrl+F", "Finds and replaces text."),
+            ("Ctrl+F", "Finds and replaces text. Aa matches its case."),
             ("Ctrl+/", "Turns the selected lines into comments, or back."),
             ("Enter or Tab, after node.", "Takes the selected completion."),
         ],
