@@ -53,16 +53,16 @@ test("a three-slide talk with a question opens from its link with the same runs 
   await addPause(page, { question: "Who leads next?", answer: "A follower takes over.", ...choices });
   assert.deepEqual(await page.locator(".choice > :last-child").allTextContents(), Object.values(choices));
   await api(page).seek(550_000);
-  await page.keyboard.press("x");
+  await page.keyboard.press("F8");
   await page.waitForSelector("#do-back-to-plan");
-  await page.keyboard.press("Shift+A");
+  await page.keyboard.press("Shift+F2");
   // The author's fault is now part of the slide, and no departure from it.
   await page.waitForSelector("#do-back-to-plan", { state: "detached" });
   await chooseSystem(page, "paxos");
   await api(page).pause();
   await api(page).seek(60_000);
   await addPause(page, { caption: "The acceptors reply." });
-  await page.keyboard.press("Shift+A");
+  await page.keyboard.press("Shift+F2");
   await page.click("role=button[name='Tools']");
   await page.click("#tools >> text=Your talk");
   await page.fill("#deck-title", "Two ways to agree");
@@ -153,7 +153,7 @@ test("Present in a playground leads to the editor, and so does a click on a capt
   const page = await synod.openPage({ hash: "play=raft" });
   await api(page).pause();
   await api(page).seek(500_000);
-  await page.keyboard.press("x");
+  await page.keyboard.press("F8");
   await page.click("#do-present");
   await page.click(".lecture-buttons #do-deck-editor");
   await page.click("#deck-add-open");
@@ -178,7 +178,7 @@ test("a story with named nodes continues on a new slide, where its partition can
   await page.fill("#rename-selected", "Frankfurt");
   await page.keyboard.press("Enter");
   await closed(page);
-  await page.keyboard.press("Shift+A");
+  await page.keyboard.press("Shift+F2");
   await page.waitForSelector(".edited-slide");
   await api(page).inject("partition s1 c1");
   await page.click("#slide-continue");
@@ -268,7 +268,7 @@ test("a shared question stops the run by default", async () => {
 
 test("a damaged deck names its slide, and the draft is kept", async () => {
   const page = await synod.openPage();
-  await page.keyboard.press("Shift+A");
+  await page.keyboard.press("Shift+F2");
   const damaged = 'deck = 1\n[[slide]]\ntitle = "One"\n[[slide]]\nsenario = "duel"\n';
   const error = "Line 5: unknown field `senario`; did you mean `scenario`? (slide 2)";
   assert.deepEqual(await api(page).open(damaged), { ok: false, error });
@@ -295,7 +295,7 @@ test("a damaged deck names its slide, and the draft is kept", async () => {
 
 test("a copy of a built-in deck keeps the deck that it replaces, also after a reload", async () => {
   const page = await synod.openPage({ hash: "deck=paxos&slide=one-ballot" });
-  await page.keyboard.press("Shift+A");
+  await page.keyboard.press("Shift+F2");
   await page.click("#dialog-close");
   await closed(page);
   for (let copy = 0; copy < 2; copy += 1) {
@@ -318,8 +318,14 @@ test("if storage is full, the page says so and offers the file", async () => {
     };
   };
   const page = await synod.openPage({ prepare: (page) => page.addInitScript(refuse) });
-  await page.keyboard.press("Shift+A");
+  await page.keyboard.press("Shift+F2");
   await page.waitForSelector("text=storage is full or denied");
+  const asks = await page.evaluate(() => {
+    const event = Object.defineProperty(new Event("beforeunload", { cancelable: true }), "returnValue", { value: "", writable: true });
+    dispatchEvent(event);
+    return [event.defaultPrevented, event.returnValue !== ""];
+  });
+  assert.deepEqual(asks, [true, true], "new and old browsers ask before the page is left");
   const [download] = await Promise.all([page.waitForEvent("download"), page.click("#do-save-deck")]);
   assert.match(readFileSync(await download.path(), "utf8"), /^deck = 1\n[^]*\[slide\.run\]/);
   await page.done();

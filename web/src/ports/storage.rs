@@ -116,6 +116,8 @@ pub(crate) fn guard_unsaved(has_unsaved: Callback<(), bool>) -> Listener {
     Listener::new_with_options(&window(), "beforeunload", options, move |event| {
         if has_unsaved.emit(()) {
             event.prevent_default();
+            // Chrome before 119 asks only for this. Safari on iOS sends no such event.
+            drop(js_sys::Reflect::set(event, &"returnValue".into(), &"unsaved".into()));
         }
     })
 }

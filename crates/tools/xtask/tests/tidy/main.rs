@@ -22,7 +22,7 @@ const SELF: &str = "crates/tools/xtask/tests/tidy/main.rs";
 const DEPENDENCIES: &[(&str, &[&str])] = &[
     ("protocol", &[]),
     ("sim", &["protocol"]),
-    ("run-format", &["sim"]),
+    ("run-format", &["javascript-wire", "sim"]),
     ("verify", &["protocol", "sim", "run-format"]),
     ("scene", &[]),
     ("render", &["scene"]),
@@ -250,6 +250,21 @@ fn files_are_short() {
                 "{}: {length} lines; split it, or begin with \"Long:\" and the reason",
                 file.path
             ));
+        }
+    }
+    assert_no_errors(&errors);
+}
+
+#[test]
+fn user_select_has_the_prefix_that_safari_needs() {
+    let mut errors = Vec::new();
+    for file in sources().iter().filter(|file| file.ends_with(&[".css"])) {
+        for (index, line) in file.text.lines().enumerate() {
+            if line.matches("user-select:").count()
+                != 2 * line.matches("-webkit-user-select:").count()
+            {
+                errors.push(format!("{}:{}: add -webkit-user-select", file.path, index + 1));
+            }
         }
     }
     assert_no_errors(&errors);
