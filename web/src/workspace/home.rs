@@ -109,6 +109,8 @@ mod tests {
         let panels = &workspace.pane().data.frame.scene.panels;
         assert!(!panels.iter().any(|panel| matches!(panel, scene::Panel::Log(_))));
         assert!(workspace.paging().navigation().sequel.is_some());
+        let text = render::text::paint(&workspace.pane().data.frame.scene);
+        assert!(text.contains(&format!("{leader} pending")), "it has agreed to nothing: {text}");
     }
 
     #[test]

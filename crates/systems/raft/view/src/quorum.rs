@@ -139,7 +139,9 @@ pub fn quorum_panel<T: HasRaft>(world: &World<Cluster>) -> QuorumPanel {
                 _ if commit < last => commit_rule::<T>(world, index, raft.term()),
                 _ => format!("Entry {index} is committed. {name} tracks its replicas."),
             };
-            (summary, replicas::<T>(raft, index), NodeSet::default())
+            // Every log matches at index 0, even that of a server which has never answered.
+            let granted = if index == 0 { NodeSet::default() } else { replicas::<T>(raft, index) };
+            (summary, granted, NodeSet::default())
         }
         Role::Candidate { tally, .. } => {
             let summary = format!("{name} wins term {} once a quorum votes for it.", raft.term().0);
