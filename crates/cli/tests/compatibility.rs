@@ -4,14 +4,14 @@
 //! Each file in `compatibility` was written by the `synod` of the release that it is named after:
 //! `d5d5ce1`, `c6335ca`, `c90ad958` and `6c36164c` came before 1.0, which is `c3476a0c`. 1.1 is
 //! `594f76a2`, 1.2 is `4b165c9d`, 1.3 is `8b373b7d`, 1.4 is `20e97747`, 1.5 is `7d0a0f5b`,
-//! and 1.6 is `6b3c1ad5`.
+//! 1.6 is `6b3c1ad5`, and 2.0 is `e56ef81f9`.
 //!
 //! A line has a scenario's `name`, its `file` (`synod scenarios NAME`), its `link` (`synod link`),
 //! and the exit `status` and `digests` of `synod run`. A comparison has two digests, and a deck has
 //! one for each slide. The decks are copies with another title, so that their links hold the whole
 //! deck. The files `-shared.jsonl` have runs that are no scenarios: links with a suspended script,
-//! with code, with a problem, with a stopped clock or with the display `names` of each run, and their
-//! files (`synod show`).
+//! with code, with a problem, with a stopped clock, with moves, with their words as data or with the
+//! display `names` of each run, and their files (`synod show`).
 //! A release has only what the earlier ones lack: the scenarios of 1.0 to 1.5 have the names and the
 //! runs of `6c36164c`.
 //!
@@ -30,6 +30,7 @@ mod lessons;
 mod playgrounds;
 mod rules;
 mod scripted_stops;
+mod spotlights;
 mod talks;
 
 use std::collections::BTreeMap;
@@ -53,9 +54,11 @@ const DECKS_20E97747: &str = include_str!("compatibility/20e97747-decks.jsonl");
 const SCENARIOS_6B3C1AD5: &str = include_str!("compatibility/6b3c1ad5.jsonl");
 const SHARED_6B3C1AD5: &str = include_str!("compatibility/6b3c1ad5-shared.jsonl");
 const DECKS_6B3C1AD5: &str = include_str!("compatibility/6b3c1ad5-decks.jsonl");
+const SHARED_E56EF81F9: &str = include_str!("compatibility/e56ef81f9-shared.jsonl");
+const DECKS_E56EF81F9: &str = include_str!("compatibility/e56ef81f9-decks.jsonl");
 
 /// The fixtures whose digests a correction may name.
-const RELEASED_RUNS: [&str; 36] = [
+const RELEASED_RUNS: [&str; 40] = [
     SCENARIOS_C6335CA,
     SCENARIOS_C90AD958,
     SCENARIOS_6C36164C,
@@ -92,6 +95,10 @@ const RELEASED_RUNS: [&str; 36] = [
     DECKS_6B3C1AD5,
     scripted_stops::STOPS_6B3C1AD5,
     rules::RULES_6B3C1AD5,
+    SHARED_E56EF81F9,
+    DECKS_E56EF81F9,
+    formats::CHANGES_E56EF81F9,
+    spotlights::SPOTLIGHTS_E56EF81F9,
 ];
 
 fn fixtures(file: &str) -> impl Iterator<Item = Value> {
@@ -105,16 +112,30 @@ fn scenarios() -> impl Iterator<Item = Value> {
 }
 
 fn decks() -> impl Iterator<Item = Value> {
-    let lessons = [DECKS_C90AD958, DECKS_6C36164C, DECKS_C3476A0C, DECKS_20E97747, DECKS_6B3C1AD5]
-        .into_iter()
-        .flat_map(fixtures);
+    let lessons = [
+        DECKS_C90AD958,
+        DECKS_6C36164C,
+        DECKS_C3476A0C,
+        DECKS_20E97747,
+        DECKS_6B3C1AD5,
+        DECKS_E56EF81F9,
+    ]
+    .into_iter()
+    .flat_map(fixtures);
     lessons.chain(talks::all())
 }
 
 fn shared_runs() -> impl Iterator<Item = Value> {
-    [SHARED_6C36164C, SHARED_C3476A0C, SHARED_4B165C9D, SHARED_20E97747, SHARED_6B3C1AD5]
-        .into_iter()
-        .flat_map(fixtures)
+    [
+        SHARED_6C36164C,
+        SHARED_C3476A0C,
+        SHARED_4B165C9D,
+        SHARED_20E97747,
+        SHARED_6B3C1AD5,
+        SHARED_E56EF81F9,
+    ]
+    .into_iter()
+    .flat_map(fixtures)
 }
 
 /// The fixtures with these names, or all of them in the long tier.
@@ -362,7 +383,11 @@ fn fixtures_are_unmodified() {
             (16, 0xe6f6_a5d3),
             (2, 0x50e1_9419),
             (9, 0xabfa_d2f9),
-            (8, 0x36dc_0acc)
+            (8, 0x36dc_0acc),
+            (16, 0xc699_133a),
+            (1, 0x568a_d613),
+            (3, 0xfc2b_f1b4),
+            (8, 0x95f8_678c)
         ]
     );
 }

@@ -1,6 +1,7 @@
 //! One small stored link of each format opens. These tests are quick in any build.
 //!
 //! `4b165c9d-embeds.jsonl` has the `link` in the snippet that Share gave, and the `moment` on screen.
+//! `e56ef81f9-changes.jsonl` has the `link` that Share gave, and the `digest` on screen.
 
 use catalog::decks::SlideRun;
 use catalog::links::{Link, LinkContent};
@@ -13,12 +14,13 @@ use super::playgrounds::PLAYGROUNDS_4B165C9D;
 use super::scripted_stops::{CHANGES_594F76A2, STOPS_C90AD958};
 use super::talks::TALKS_594F76A2;
 use super::{
-    SCENARIOS_6C36164C, SCENARIOS_C6335CA, SHARED_4B165C9D, SHARED_C3476A0C, assert_equal_results,
-    deck_result, expected, fixtures, named, play, text,
+    SCENARIOS_6C36164C, SCENARIOS_C6335CA, SHARED_4B165C9D, SHARED_C3476A0C, SHARED_E56EF81F9,
+    assert_equal_results, deck_result, expected, fixtures, named, play, text,
 };
 use crate::common::synod;
 
 pub(super) const EMBEDS_4B165C9D: &str = include_str!("4b165c9d-embeds.jsonl");
+pub(super) const CHANGES_E56EF81F9: &str = include_str!("e56ef81f9-changes.jsonl");
 
 /// The link of a fixture, which must have this part.
 #[track_caller]
@@ -48,6 +50,7 @@ fn run_links_play() {
         ("#s=2.", SCENARIOS_C6335CA, "two-phases"),
         ("#s=3.", SCENARIOS_6C36164C, "two-phases"),
         ("#s=5.", SHARED_4B165C9D, "playground-renamed"),
+        ("#s=6.", SHARED_E56EF81F9, "own-challenge"),
     ] {
         let fixture = named(file, name);
         assert_eq!(play(link_with(&fixture, format)), expected(&fixture), "{format}");
@@ -96,6 +99,15 @@ fn link_to_a_changed_scenario_opens_at_its_moment() {
     let fixture = links.find(|line| line["scenario"] == "two-phases").unwrap();
     let run = run_at_moment(link_with(&fixture, "&then=1."));
     assert_eq!(moment(&open_at_moment(&run)), fixture["moment"]);
+}
+
+/// Whether `heard by` was data in `&then=` depends on the script of the run that the link names.
+#[test]
+fn changes_keep_their_moves_and_their_data() {
+    assert_equal_results(fixtures(CHANGES_E56EF81F9), |fixture| {
+        let run = run_at_moment(link_with(fixture, "&then=1."));
+        [fixture["digest"].clone(), open_at_moment(&run).position().digest.into()]
+    });
 }
 
 /// Only the page reads `&arrows=stops`, which must not disturb the parameters before it.
