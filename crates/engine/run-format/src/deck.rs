@@ -37,16 +37,6 @@ pub struct Deck {
 }
 
 impl Deck {
-    /// The copy that an audience gets, which has no speaker notes and no solutions.
-    #[must_use]
-    pub fn for_audience(mut self) -> Self {
-        for slide in &mut self.slides {
-            slide.notes.clear();
-            slide.own_runs_mut().for_each(|run| *run = run.without_solutions());
-        }
-        self
-    }
-
     /// One slide as a deck without prose, which fits into a link where the whole deck may not. A
     /// card is followed by the slide that its picture is from.
     #[must_use]

@@ -13,8 +13,10 @@ mod dictionary;
 pub mod file;
 pub mod given;
 pub mod link;
+mod moves;
 pub mod names;
 pub mod normalize;
+pub mod old_data;
 mod old_words;
 pub mod pair;
 pub mod presentation;
@@ -30,6 +32,7 @@ pub use sim::{Network, duration};
 pub use self::check::{ValidationError, validate};
 pub use self::file::FileError;
 pub use self::link::LinkError;
+pub use self::moves::{may_be_move, may_use_whiteboard, names_hearers};
 pub use self::names::DisplayNames;
 pub use self::presentation::{Detail, Focus, Presentation};
 pub use self::program::{Program, SourceFile};
@@ -112,7 +115,7 @@ impl SavedRun {
         self.script.iter().any(|action| !action.solution.commands.is_empty())
     }
 
-    /// The copy for a class, which lacks those commands.
+    /// The run as a reader has it, without those commands.
     #[must_use]
     pub fn without_solutions(&self) -> Self {
         let mut copy = self.clone();
@@ -177,30 +180,6 @@ pub fn is_link(text: &str) -> bool {
     let is_address = !text.trim().contains(['\n', '\r'])
         && prefixes.iter().any(|prefix| text.trim_start().starts_with(prefix));
     !has_system_field(text) && (is_address || link::contains_link(text))
-}
-
-/// Whether a command in this text looks like a move. Only its system knows whether the words are
-/// data instead.
-pub fn may_be_move(text: &str) -> bool {
-    let lower = text.to_ascii_lowercase();
-    // A quote after these words shows that they are data.
-    let is_ending = |(at, _)| !lower[at..].split(normalize::LINE_BREAK).take(1).any(has_quote);
-    has_verb(text, &["send", "wait"]) || lower.match_indices(" heard by").any(is_ending)
-}
-
-/// Whether a command in this text may be a move, or goes to the whiteboard.
-pub fn may_use_whiteboard(text: &str) -> bool {
-    may_be_move(text) || has_verb(text, &["whiteboard"])
-}
-
-fn has_quote(text: &str) -> bool {
-    text.contains(['"', '\'', '”', '’'])
-}
-
-fn has_verb(text: &str, verbs: &[&str]) -> bool {
-    let commands = text.split([';', '\n', normalize::LINE_BREAK]);
-    let mut first_words = commands.filter_map(|command| command.split_whitespace().next());
-    first_words.any(|word| verbs.iter().any(|verb| word.eq_ignore_ascii_case(verb)))
 }
 
 /// The key of the setting that names the injected bug.

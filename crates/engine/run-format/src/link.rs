@@ -8,6 +8,8 @@
 //! suspension (`suspension.rs`) and code (`program.rs`). Version 4, with the flags 14 and 15,
 //! appends the text of a problem. Version 5, with the flags 30 and 31, appends the display names
 //! (`names.rs`). Version 6, with the flags 62 and 63, appends the solutions of tasks (`tasks.rs`).
+//! Version 7, with the flags 126 and 127, has the same fields, but `heard by` is never data in it
+//! (`old_data.rs`).
 //! Every run uses the first version that can hold it, which gives the shortest link.
 //!
 //! The length distinguishes a truncated link from a corrupted one, and the number before the dot
@@ -34,9 +36,9 @@ use data_encoding::BASE64URL_NOPAD;
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 
-use super::SavedRun;
 use super::check::ValidationError;
 use super::varint::{put_varint, take_varint};
+use super::{SavedRun, old_data};
 
 /// The maximum length of a link that is decoded, in characters.
 pub const LINK_MAX: usize = 8_000;
@@ -152,6 +154,24 @@ fn envelope(flag: u8, body: &[u8]) -> String {
 /// parameters. If that fails, it decodes the first valid link anywhere in the text, even one that
 /// email or chat has mangled.
 pub fn decode(text: &str) -> Result<SavedRun, LinkError> {
+    let Decoded { mut run, has_old_data } = decode_as_written(text)?;
+    if has_old_data {
+        old_data::quote(&mut run);
+    }
+    Ok(run)
+}
+
+/// A run whose commands are as its link has them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Decoded {
+    /// The run.
+    pub run: SavedRun,
+    /// Whether they still lack the quotes of [`old_data`].
+    pub has_old_data: bool,
+}
+
+/// Like [`decode`], for interventions whose meaning depends on a script that is not in the link.
+pub fn decode_as_written(text: &str) -> Result<Decoded, LinkError> {
     let text = &*super::pair::without_second_run(text.trim());
     let length = text.chars().count();
     let decoded =
@@ -179,7 +199,7 @@ const KEY: &str = "s";
 /// URL.
 const END: &str = "&end";
 /// The newest supported format version.
-const VERSION: u32 = Version::Tasks.number();
+const VERSION: u32 = Version::Moves.number();
 const STORED: u8 = 0;
 const DEFLATED: u8 = 1;
 const CHECKSUM_BYTES: usize = 4;
@@ -195,11 +215,19 @@ enum Version {
     Problem,
     Names,
     Tasks,
+    Moves,
 }
 
 impl Version {
-    const ALL: [Self; 6] =
-        [Self::Plain, Self::Extended, Self::Presentation, Self::Problem, Self::Names, Self::Tasks];
+    const ALL: [Self; 7] = [
+        Self::Plain,
+        Self::Extended,
+        Self::Presentation,
+        Self::Problem,
+        Self::Names,
+        Self::Tasks,
+        Self::Moves,
+    ];
 
     /// The number before the dot.
     const fn number(self) -> u32 {
@@ -210,6 +238,7 @@ impl Version {
             Self::Problem => 4,
             Self::Names => 5,
             Self::Tasks => 6,
+            Self::Moves => 7,
         }
     }
 
@@ -222,15 +251,16 @@ impl Version {
             Self::Problem => 14,
             Self::Names => 30,
             Self::Tasks => 62,
+            Self::Moves => 126,
         }
     }
 }
 
 /// Decodes a well-formed link. Every link passes through here.
-fn decode_exact(text: &str) -> Result<SavedRun, LinkError> {
+fn decode_exact(text: &str) -> Result<Decoded, LinkError> {
     let (version, payload) = split_version(find_value(text)?)?;
     let (flag, body) = decode_envelope(payload)?;
-    match flag ^ version.flags() {
+    let run = match flag ^ version.flags() {
         STORED if BODY_MAX < body.len() => Err(LinkError::TooLarge),
         STORED => body::from_bytes(version, &body),
         DEFLATED => body::from_bytes(version, &inflate(&body)?),
@@ -239,7 +269,8 @@ fn decode_exact(text: &str) -> Result<SavedRun, LinkError> {
             Err(LinkError::Corrupted(payload.chars().count()))
         }
         _ => Err(LinkError::Malformed),
-    }
+    }?;
+    Ok(Decoded { run, has_old_data: version < Version::Moves })
 }
 
 /// The value of `s=`: in the fragment, else in the query, else in the bare text.

@@ -5,7 +5,7 @@ use super::check::collapse_spaces;
 use super::duration::join_units;
 use super::syntax::Syntax;
 use super::text::normalize_newlines;
-use super::{SavedRun, Trigger, old_words};
+use super::{SavedRun, Trigger};
 
 /// Represents a line break in an action, because links and input fields hold a single line.
 pub const LINE_BREAK: char = '⏎';
@@ -68,7 +68,7 @@ pub fn command(text: &str) -> String {
     let tokens = split_outside_quotes(text);
     let Some((name, arguments)) = tokens.split_first().filter(|(name, _)| is_client_name(name))
     else {
-        return old_words::fault(join_units(text).to_lowercase());
+        return join_units(text).to_lowercase();
     };
     let mut normalized = name.to_lowercase();
     for (index, token) in arguments.iter().enumerate() {

@@ -2,8 +2,9 @@
 //!
 //! They are translated where a file or a link is read. No other code knows them.
 
+use crate::deck::{Content, Slide};
 use crate::normalize::{LINE_BREAK, is_client_name};
-use crate::{Expect, SavedRun, Trigger};
+use crate::{Expect, Focus, Presentation, SavedRun, Trigger};
 
 /// Pairs of an old word and today's.
 type Words = [(&'static str, &'static str)];
@@ -26,56 +27,100 @@ const BEHAVIOURS: &Words = &[
     ("wrong-new-view", "invalid-new-view"),
     ("wrong-answer", "wrong-reply"),
 ];
-const INVARIANTS: &Words = &[
-    ("Acknowledged writes last", "No lost writes"),
-    ("Equal trees", "Replica consistency"),
-    ("Ephemerals", "Ephemeral lifetime"),
-    ("Own session", "Session ownership"),
-    ("Stops in doubt", "Step down on disconnect"),
-    ("No vain wait", "No lost wakeup"),
-    ("Never early", "No early expiry"),
-    ("One first", "Mutual exclusion per zxid"),
-    ("One report", "One-time watches"),
-    ("Client order", "FIFO client order"),
-    ("Epochs grow", "Monotonic epochs"),
-    ("True learning", "Learner safety"),
-    ("Same order", "Execution agreement"),
-    ("Only requests", "Request validity"),
-    ("One result", "Result agreement"),
-    ("True answers", "Reply correctness"),
-    ("Equal states", "Checkpoint agreement"),
-    ("One certificate", "Unique certificate"),
-    ("One vote", "No equivocation"),
+/// The old names of each system's invariants. A user's own problem may have the same ones.
+const INVARIANTS: [(&str, &Words); 4] = [
+    ("raft", &[("Acknowledged writes last", "No lost writes")]),
+    ("paxos", &[("True learning", "Learner safety")]),
+    (
+        "zookeeper",
+        &[
+            ("Equal trees", "Replica consistency"),
+            ("Ephemerals", "Ephemeral lifetime"),
+            ("Own session", "Session ownership"),
+            ("Stops in doubt", "Step down on disconnect"),
+            ("No vain wait", "No lost wakeup"),
+            ("Never early", "No early expiry"),
+            ("One first", "Mutual exclusion per zxid"),
+            ("One report", "One-time watches"),
+            ("Client order", "FIFO client order"),
+            ("Epochs grow", "Monotonic epochs"),
+        ],
+    ),
+    (
+        "pbft",
+        &[
+            ("Same order", "Execution agreement"),
+            ("Only requests", "Request validity"),
+            ("One result", "Result agreement"),
+            ("True answers", "Reply correctness"),
+            ("Equal states", "Checkpoint agreement"),
+            ("One certificate", "Unique certificate"),
+            ("One vote", "No equivocation"),
+        ],
+    ),
 ];
+/// The first words of ZooKeeper's labels, as `focus` names them.
+const ZOOKEEPER_LABELS: &Words = &[("ls", "list")];
 
 /// What may stand between the commands of one action.
 const SEPARATORS: [char; 5] = [';', '&', '；', '＆', LINE_BREAK];
 
-/// Translates the settings, conditions, expectation and commands of a run.
+/// Translates the settings, conditions, expectation, commands and `focus` of a run.
 pub(crate) fn translate(run: &mut SavedRun) {
     for it in &mut run.config {
         it.key = setting(&it.key).to_owned();
+    }
+    // The name of a system is not normalised yet, and may be its title.
+    let system = run.system.to_lowercase();
+    let system = system.trim_start_matches("basic-");
+    if let Some(Expect::Violates(invariant)) = &mut run.expect
+        && let Some((_, names)) = INVARIANTS.iter().find(|(owner, _)| *owner == system)
+    {
+        *invariant = today(names, invariant).to_owned();
     }
     for action in &mut run.script {
         if let Trigger::When(condition) = &mut action.trigger {
             *condition = today(CONDITIONS, condition).to_owned();
         }
-    }
-    // Letter case matters here, because two systems have names that differ only in it.
-    if let Some(Expect::Violates(invariant)) = &mut run.expect
-        && let Some((_, name)) = INVARIANTS.iter().find(|(old, _)| old == invariant)
-    {
-        (*name).clone_into(invariant);
-    }
-    let scripted = run.script.iter_mut().map(|action| &mut action.statement);
-    let interventions = run.interventions.iter_mut().map(|it| &mut it.command);
-    for text in scripted.chain(interventions) {
-        if !text.contains(SEPARATORS) {
-            *text = fault(std::mem::take(text));
+        for text in std::iter::once(&mut action.statement).chain(&mut action.solution.commands) {
+            *text = faults(text);
         }
-        // In another system, `lie` may be a command of the user's own program.
-        if run.system.eq_ignore_ascii_case("pbft") {
+    }
+    // An intervention is one command, so a separator in it is data.
+    for intervention in run.interventions.iter_mut().filter(|it| !it.command.contains(SEPARATORS)) {
+        intervention.command = faults(&intervention.command);
+    }
+    // In another system, `lie` may be a command of the user's own program, and `ls` its message.
+    if system == "pbft" {
+        let scripted = run.script.iter_mut().map(|action| &mut action.statement);
+        let interventions = run.interventions.iter_mut().map(|it| &mut it.command);
+        for text in scripted.chain(interventions) {
             *text = text.split_inclusive(SEPARATORS).map(byzantine_command).collect();
+        }
+    } else if system == "zookeeper" {
+        zookeeper_focus(&mut run.presentation);
+        run.script.iter_mut().for_each(|action| zookeeper_focus(&mut action.presentation));
+    }
+}
+
+/// Translates the `focus` that a slide imposes on its runs.
+pub(crate) fn translate_slide(slide: &mut Slide) {
+    let may_be_zookeeper = match &slide.content {
+        Content::Run(runs) => runs.0.system == "zookeeper",
+        // No other built-in scenario has had these labels.
+        Content::Scenario(_) => true,
+        Content::Card(_) => false,
+    };
+    if may_be_zookeeper {
+        zookeeper_focus(&mut slide.presentation);
+    }
+}
+
+fn zookeeper_focus(presentation: &mut Presentation) {
+    for focus in presentation.focus.iter_mut().flatten() {
+        if let Focus::Message(label) = focus {
+            let (verb, rest) = label.split_at(label.find(' ').unwrap_or(label.len()));
+            *label = format!("{}{rest}", today(ZOOKEEPER_LABELS, verb));
         }
     }
 }
@@ -95,19 +140,38 @@ fn byzantine_command(command: &str) -> String {
     words.join(" ") + &command[bare.len()..]
 }
 
-/// A fault in lower case: `reconnect s1` for `heal s1`. Only a system can tell the commands of
-/// one action from their data, so this is also a step of normalising each command.
-pub(crate) fn fault(text: String) -> String {
-    match text.split_once(' ') {
-        Some(("heal" | "reconnect", what @ ("all" | "partition" | "bridge" | "ring"))) => {
-            format!("heal {what}")
+/// `crash s2; reconnect s1` for `crash s2; heal s1`.
+fn faults(text: &str) -> String {
+    let mut translated = String::new();
+    for part in text.split_inclusive(SEPARATORS) {
+        let command = part.trim_end_matches(SEPARATORS).trim_matches([' ', '$', '>']);
+        let is_quoted = translated.matches('"').count() % 2 == 1;
+        match fault(&command.to_lowercase()) {
+            Some(today) if !is_quoted => translated.push_str(&part.replacen(command, &today, 1)),
+            Some(_) | None => translated.push_str(part),
         }
-        Some(("heal", nodes)) => format!("reconnect {nodes}"),
-        Some(("normal", node)) => format!("speed up {node}"),
-        Some(("power", node)) if node.split(' ').next() != Some("off") => {
-            format!("power off {node}")
+    }
+    translated
+}
+
+/// Today's form of a fault in lower case, if it has an old one.
+fn fault(command: &str) -> Option<String> {
+    let (verb, nodes) = command.split_once(' ')?;
+    // After a separator, prose such as `power to the people` is the data of a request.
+    let is_name = |word: &str| word == "and" || word.contains(|c: char| c.is_ascii_digit());
+    let words = nodes.split(' ');
+    if words.filter(|word| !is_name(word)).count() > 1 {
+        return None;
+    }
+    match (verb, nodes) {
+        ("heal", "all" | "partition" | "bridge" | "ring") => None,
+        ("reconnect", "all" | "partition" | "bridge" | "ring") => Some(format!("heal {nodes}")),
+        ("heal", _) => Some(format!("reconnect {nodes}")),
+        ("normal", _) => Some(format!("speed up {nodes}")),
+        ("power", _) if nodes.split(' ').next() != Some("off") => {
+            Some(format!("power off {nodes}"))
         }
-        Some(_) | None => text,
+        _ => None,
     }
 }
 
@@ -140,6 +204,45 @@ mod tests {
         run.script.push(Action::new(Trigger::At(0), statement, ""));
         translate(&mut run);
         run.script.remove(0).statement
+    }
+
+    #[test]
+    fn translates_each_fault_but_no_data() {
+        for (old, new) in [
+            ("Heal S1", "reconnect s1"),
+            ("heal all", "heal all"),
+            (
+                "crash s2; power leader && normal s3⏎$ heal s1, s2",
+                "crash s2; power off leader && speed up s3⏎$ reconnect s1, s2",
+            ),
+            ("power off s1", "power off s1"),
+            ("c1 set /a x; power to the people", "c1 set /a x; power to the people"),
+            ("c1 put a \"x; heal s1; y\"", "c1 put a \"x; heal s1; y\""),
+        ] {
+            assert_eq!(translated("zookeeper", old), new);
+        }
+    }
+
+    #[test]
+    fn renames_an_invariant_only_in_its_system() {
+        for (system, expected) in [("PBFT", "No equivocation"), ("javascript", "One vote")] {
+            let text = format!("format = 2\nsystem = '{system}'\nexpect = 'violates One vote'");
+            let run = crate::file::read(&text).unwrap();
+            assert_eq!(run.expect, Some(Expect::Violates(expected.to_owned())));
+        }
+    }
+
+    #[test]
+    fn renames_a_label_only_in_its_system() {
+        for (content, expected) in [
+            ("scenario = 'herd'", "message list /a"),
+            ("run = { system = 'zookeeper', focus = ['message ls /a'] }", "message list /a"),
+            ("run = { system = 'javascript', focus = ['message ls /a'] }", "message ls /a"),
+        ] {
+            let text = format!("deck = 1\n[[slide]]\nfocus = ['message ls /a']\n{content}");
+            let written = crate::deck::write(&crate::deck::read(&text).unwrap());
+            assert_eq!(written.matches(expected).count(), text.matches("message").count());
+        }
     }
 
     #[test]

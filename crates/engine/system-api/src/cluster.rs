@@ -227,7 +227,7 @@ impl SystemUnderTest for Cluster {
         at: Micros,
         command: &ParsedCommand,
     ) -> Option<Result<Move<Self>, ActionError>> {
-        let text = command.as_move(run.world())?;
+        let ParsedCommand::Move(text) = command else { return None };
         Some(
             whiteboard::plan_move(whiteboard::Position::of(run), at, text)
                 .map(|found| found.planned),

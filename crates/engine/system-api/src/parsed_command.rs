@@ -16,13 +16,8 @@ pub enum ParsedCommand {
     /// It names a role, a type of message, a node's next timer, a timer of a user's program, or no
     /// receiver, so only the state completes it. The text is plain, and needs no more repair.
     Deferred(String),
-    /// A move of the whiteboard, whose steps only the state decides.
-    Move {
-        /// The move as it was written.
-        text: String,
-        /// The command that a console reads in the same words, unless the run is on the whiteboard.
-        as_data: Option<Box<Self>>,
-    },
+    /// A move of the whiteboard as it was written. Only the state decides its steps.
+    Move(String),
     /// It can never be applied.
     Refused(ActionError),
 }
@@ -35,20 +30,9 @@ impl ParsedCommand {
 
     /// Reads the text of one stored or typed command.
     pub(super) fn read(world: &World<Cluster>, text: &str) -> Self {
-        if !run_format::may_be_move(text) {
-            return Self::read_plain(world, text);
+        if paste::is_move(world, text) {
+            return Self::Move(text.to_owned());
         }
-        let as_data = paste::is_plain(world, text).then(|| Box::new(Self::read_plain(world, text)));
-        Self::Move { text: text.to_owned(), as_data }
-    }
-
-    /// Its text, if it is a move in this state.
-    pub(super) fn as_move(&self, world: &World<Cluster>) -> Option<&str> {
-        let Self::Move { text, as_data } = self else { return None };
-        (as_data.is_none() || world.is_whiteboard()).then_some(text)
-    }
-
-    fn read_plain(world: &World<Cluster>, text: &str) -> Self {
         let parsed = paste::read_plain(world, text).and_then(|lines| match &lines[..] {
             [line] if depends_on_state(world, line) => Ok(Self::Deferred(line.clone())),
             [line] => script::parse(world, line).map(Self::Choice),
@@ -72,11 +56,8 @@ impl ParsedCommand {
                 }
                 result => result,
             },
-            Self::Move { as_data: Some(command), .. } if !world.is_whiteboard() => {
-                command.resolve(world)
-            }
             // All that its steps have in common is that they are on the whiteboard.
-            Self::Move { text, .. } => {
+            Self::Move(text) => {
                 (whiteboard::engine()?.check)(world, text).map(|()| Fault::Whiteboard.into())
             }
             Self::Refused(error) => Err(error.clone()),

@@ -41,14 +41,13 @@ pub fn read_commands(world: &World<Cluster>, text: &str) -> Result<Vec<String>, 
     read_plain(world, text)
 }
 
-/// Whether a text has a move. Words that a console can store are one only on the whiteboard, which
-/// no run of an earlier release has been on.
+/// Whether a text has a move. That does not depend on the state of the run.
 pub fn is_move(world: &World<Cluster>, text: &str) -> bool {
-    run_format::may_be_move(text) && (world.is_whiteboard() || !is_plain(world, text))
+    run_format::names_hearers(text) || run_format::may_be_move(text) && !is_plain(world, text)
 }
 
 /// Whether a text is one or more commands, without any move.
-pub(super) fn is_plain(world: &World<Cluster>, text: &str) -> bool {
+fn is_plain(world: &World<Cluster>, text: &str) -> bool {
     let is_command = |line: &String| {
         matches!(script::parse(world, line), Ok(Choice::Command(..)))
             || !run_format::may_be_move(line) && parse_error(world, line).is_none()

@@ -69,7 +69,7 @@ impl Command {
         let (command, steps) = if is_move(world, line) {
             let PlannedMove { text, planned } =
                 plan_move(position, at, line).map_err(ActionError::into_reason)?;
-            let parsed = ParsedCommand::Move { text: text.clone(), as_data: None };
+            let parsed = ParsedCommand::Move(text.clone());
             (Self { parsed, text }, planned.steps)
         } else {
             let choice = plain_choice(world, line).map_err(ActionError::into_reason)?;

@@ -15,7 +15,7 @@ use crate::file::{
     FILE_MAX, Fields, FileError, StringTracker, read_display_names, read_pair, read_presentation,
     repair, setting_text, syntax_error,
 };
-use crate::{Arrangement, normalize};
+use crate::{Arrangement, normalize, old_words};
 use crate::{Program, SavedRun};
 
 /// Why a deck cannot be read.
@@ -96,7 +96,9 @@ pub fn read_with(text: &str, files: &Files<'_>) -> Result<Deck, DeckError> {
     };
     for (table, number) in tables.iter().zip(1..) {
         let slide = read_slide(table, &deck.slides, files);
-        deck.slides.push(slide.map_err(|cause| DeckError { slide: Some(number), cause })?);
+        let mut slide = slide.map_err(|cause| DeckError { slide: Some(number), cause })?;
+        old_words::translate_slide(&mut slide);
+        deck.slides.push(slide);
     }
     Ok(deck)
 }

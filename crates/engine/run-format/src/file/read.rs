@@ -19,14 +19,14 @@ use crate::solution::{CHOICE_MAX, CHOICES_MAX};
 use crate::syntax::Syntax;
 use crate::{
     Action, ClockMode, DisplayNames, Expect, Intervention, Program, RecordedDigest, SavedPosition,
-    SavedRun, Setting, Solution, SourceFile, Suspension, Trigger, old_words,
+    SavedRun, Setting, Solution, SourceFile, Suspension, Trigger, old_data, old_words,
 };
 
 /// The maximum size of a file, in bytes.
 pub const FILE_MAX: usize = 1 << 20;
 
 /// The version of the format that Synod writes.
-pub(super) const FORMAT: u64 = 2;
+pub(super) const FORMAT: u64 = 3;
 
 /// Why a file cannot be read. Lines are numbered from 1.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -82,12 +82,23 @@ fn read_both(text: &str) -> Result<(SavedRun, Option<SavedRun>), FileError> {
 /// Reads the run of a table, and the run that it is compared with.
 pub(crate) fn read_pair(root: &Fields<'_>) -> Result<(SavedRun, Option<SavedRun>), FileError> {
     let second = root.table("with")?;
-    let run = read_valid(root, ROOT)?;
-    Ok((run, second.map(|second| read_valid(&second, &ROOT[1..])).transpose()?))
+    let run = read_valid(root, ROOT, root)?;
+    let Some(second) = second else { return Ok((run, None)) };
+    let head = if second.has("format") { &second } else { root };
+    Ok((run, Some(read_valid(&second, &ROOT[1..], head)?)))
 }
 
-fn read_valid(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, FileError> {
-    let run = read_run(root, names)?;
+/// `head` is the table that states the format.
+fn read_valid(
+    root: &Fields<'_>,
+    names: &[&'static str],
+    head: &Fields<'_>,
+) -> Result<SavedRun, FileError> {
+    let mut run = read_run(root, names)?;
+    // Only the releases before format 2 had another name for `system`.
+    if matches!(head.integer("format")?, Some(1 | 2)) || head.has_old_name("system") {
+        old_data::quote(&mut run);
+    }
     validate(&run).map_err(|cause| invalid(root.line_of(cause.field), cause))?;
     Ok(run)
 }
@@ -171,12 +182,9 @@ fn read_run(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, FileE
 /// Synod has stored without the setting was played without them.
 fn add_maelstrom_rules(run: &mut SavedRun) {
     const KEY: &str = "maelstrom-rules";
-    let files = run.program.iter().flat_map(|program| &program.files);
-    let lines = files.flat_map(|file| file.text.lines());
-    let mut code = lines.filter_map(|line| line.split("//").next());
-    if code.any(|line| {
-        line.contains(".stdin") || line.contains("/stdin") || line.contains("createInterface")
-    }) && !run.config.iter().any(|setting| setting.key.eq_ignore_ascii_case(KEY))
+    let mut files = run.program.iter().flat_map(|program| &program.files);
+    if files.any(|file| javascript_wire::tokens::reads_standard_input(&file.text))
+        && !run.config.iter().any(|setting| setting.key.eq_ignore_ascii_case(KEY))
     {
         run.config.push(Setting { key: KEY.to_owned(), value: "on".to_owned() });
     }
@@ -458,7 +466,7 @@ fn read_position(position: &Fields<'_>) -> Result<SavedPosition, FileError> {
 impl Fields<'_> {
     /// Whether this run is in a form that Synod writes, and so means what it did when it was saved.
     pub(super) fn is_written_by_synod(&self) -> bool {
-        self.integer("format") == Ok(Some(FORMAT)) || self.has_old_name("system")
+        matches!(self.integer("format"), Ok(Some(2..))) || self.has_old_name("system")
     }
 
     /// The line of a field of the run, or of the nearest enclosing table that the file has.

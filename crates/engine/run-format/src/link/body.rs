@@ -27,7 +27,7 @@ use crate::dictionary::{UnpackError, pack, unpack};
 use crate::varint::{compress_us, expand_us};
 use crate::{
     Action, ClockMode, Intervention, Network, RecordedDigest, SavedPosition, SavedRun, Setting,
-    Trigger, old_words,
+    Trigger, old_data, old_words,
 };
 
 /// Serialises a run, and returns the format version that it needs.
@@ -48,6 +48,7 @@ pub(super) fn to_bytes(run: &SavedRun) -> (Version, Vec<u8>) {
         (Version::Problem, problem.is_none(), serialize(&problem.unwrap_or_default())),
         (Version::Names, run.names.is_empty(), serialize(&StoredNames::of(run))),
         (Version::Tasks, tasks.is_empty(), serialize(&tasks)),
+        (Version::Moves, !old_data::is_ambiguous(run), Vec::new()),
     ];
     let last = sections.iter().rposition(|(_, is_empty, _)| !is_empty).unwrap_or(0);
     (sections[last].0, sections.into_iter().take(last + 1).flat_map(|(.., bytes)| bytes).collect())

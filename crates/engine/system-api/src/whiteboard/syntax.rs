@@ -168,7 +168,15 @@ fn parse_hearers(world: &World<Cluster>, text: &str) -> Result<Hearers, ActionEr
         ["nobody"] => {}
         _ => {
             for word in words {
-                for name in roles::resolve(world, word)?.split(' ') {
+                let names = roles::resolve(world, word)?;
+                let is_prose = !names.ends_with(|last: char| last.is_ascii_digit());
+                if is_prose && paste::has_console(world.config()) {
+                    return Err(ActionError::Invalid(format!(
+                        "“{word}” is no node. A move is heard by nodes, all or nobody. \
+                         If “heard by” is data, put it in quotes"
+                    )));
+                }
+                for name in names.split(' ') {
                     nodes.insert(node(world, name)?);
                 }
             }

@@ -85,7 +85,7 @@ fn check_restart(deployment: &Deployment) -> Option<String> {
 fn restart(sim: &mut Sim) {
     let running: Vec<Actor> =
         sim.nodes(Group::Server).into_iter().filter(|it| !it.lifecycle.is_down()).collect();
-    for verb in ["power", "restart"] {
+    for verb in ["power off", "restart"] {
         running.iter().for_each(|server| sim.intervene(&format!("{verb} {}", server.name)));
     }
 }

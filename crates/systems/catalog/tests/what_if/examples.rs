@@ -58,7 +58,7 @@ const EXAMPLES: &[(&str, &str, usize, &str)] = &[
     ("zookeeper", "election", 2, "crash s3"),
     ("etcd", "election-queue", 4, "crash s2; crash s3, then restart s2"),
     ("raft", "introduction", 12, "pause s1, then resume s1"),
-    ("raft", "introduction", 12, "isolate s3, then heal s3"),
+    ("raft", "introduction", 12, "isolate s3, then reconnect s3"),
     ("raft", "introduction", 9, "drop s1>s2#5"),
     ("paxos", "one-ballot", 5, "crash p1"),
     ("paxos", "one-ballot", 7, "wipe a1"),

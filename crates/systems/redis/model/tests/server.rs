@@ -7,9 +7,9 @@ fn persistence_mode_determines_data_loss() {
     for (persistence, fault, after_ms, keys) in [
         ("off", "crash", 2_000, 0),
         ("everysec", "crash", 0, 1),
-        ("everysec", "power", 900, 0),
-        ("everysec", "power", 1_100, 1),
-        ("always", "power", 0, 1),
+        ("everysec", "power off", 900, 0),
+        ("everysec", "power off", 1_100, 1),
+        ("always", "power off", 0, 1),
     ] {
         let mut sim = TestRun::new(&format!("persistence={persistence}"));
         assert_eq!(sim.cli("SET a 1"), "OK");

@@ -54,6 +54,17 @@ fn takes_metadata(command: &str) -> bool {
     ["register", "start"].iter().any(|known| known.eq_ignore_ascii_case(verb))
 }
 
+/// Whether metadata has the words that would make its command a move.
+fn needs_quotes(metadata: &str) -> bool {
+    metadata.to_ascii_lowercase().contains("heard by ")
+}
+
+/// Metadata without the quotes that it needs. Any others are part of it.
+fn unquoted(metadata: &str) -> &str {
+    let inside = metadata.strip_prefix('"').and_then(|rest| rest.strip_suffix('"'));
+    inside.filter(|inside| needs_quotes(inside)).unwrap_or(metadata)
+}
+
 /// The commands of a node. The members of an etcd cluster have none.
 fn examples(config: &registry::Config, node: NodeId) -> Examples {
     match config.backend {
@@ -180,8 +191,8 @@ fn command(
     let registry = nodes::core_config(config);
     Ok(match (verb, argument) {
         ("register", "") => Command::Start(None),
-        ("register", metadata) if metadata.chars().count() <= METADATA_MAX => {
-            Command::Start(Some(metadata.into()))
+        ("register", metadata) if unquoted(metadata).chars().count() <= METADATA_MAX => {
+            Command::Start(Some(unquoted(metadata).into()))
         }
         ("register", _) => {
             return Err(invalid(format!("Enter metadata of at most {METADATA_MAX} characters")));
@@ -223,6 +234,9 @@ fn command(
 /// Formats a command as a user would type it.
 pub(crate) fn line(config: &Config, command: &Command) -> String {
     let text = match command {
+        Command::Start(Some(metadata)) if needs_quotes(metadata) => {
+            return format!("register \"{metadata}\"");
+        }
         Command::Start(Some(metadata)) => return format!("register {metadata}"),
         Command::Discover(it) => {
             return format!("discover {}", nodes::core_config(config).service_name(*it));

@@ -6,7 +6,7 @@ use super::*;
 use crate::file::write;
 use crate::{Network, normalize};
 
-const SCENARIO: &str = r#"format = 2
+const SCENARIO: &str = r#"format = 3
 system = "raft"
 title = "Leader crash"
 about = "Watch who wins the next term."
@@ -121,7 +121,7 @@ fn accepts_system_key_and_its_legacy_alias() {
     for text in ["system = 'raft'", "lab = 'raft'", "system = 'raft'\nlab = 'Raft'"] {
         assert!(!crate::is_link(&format!("{text}\n# s=1.AAAA")), "{text}");
         let run = read(text).unwrap();
-        assert!(write(&run).starts_with("format = 2\nsystem = \"raft\"\n"), "{text}");
+        assert!(write(&run).starts_with("format = 3\nsystem = \"raft\"\n"), "{text}");
     }
     let comparison = read_second("system = 'raft'\nwith.system = 'pbft'");
     assert_eq!(comparison, Ok(Some(SavedRun::new("pbft"))));
@@ -154,7 +154,7 @@ fn repairs_mangled_files() {
         clean.replace('\n', "\r\n"),
         clean.replace('\n', "\r"),
         clean.replace(" = ", "\u{a0}=\u{a0}"),
-        clean.replace("format = 2", "format = \"2\""),
+        clean.replace("format = 3", "format = \"3\""),
         clean.replace("pause = true", "Beat = True"),
         clean.replace("system = \"raft\"", "Lab = \"Raft\"").replace("seed", "Seed"),
         clean.replace("crash leader", "Crash leader").replace("leader elected", "Leader elected"),
@@ -228,7 +228,7 @@ fn field_errors_have_line_numbers() {
             "[moment]\nat = \"1s\"\ndigest = \"+fff\"",
             "Line 4: `digest` must be four hexadecimal digits in quotes",
         ),
-        ("format = 3\nwhat = 1", "Line 2: unsupported format 3; it needs a newer version of Synod"),
+        ("format = 4\nwhat = 1", "Line 2: unsupported format 4; it needs a newer version of Synod"),
     ] {
         assert_eq!(error_message(rest), expected, "{rest}");
     }

@@ -56,7 +56,7 @@ fn served_revision_is_monotonic() {
             TestCluster::new(&format!("think=20ms workload=writes snapshot-count={count}"));
         test.wait(2_000);
         for _ in 0..3 {
-            let (number, stop) = (rng.choose([1, 2, 3]), rng.choose(["crash", "power"]));
+            let (number, stop) = (rng.choose([1, 2, 3]), rng.choose(["crash", "power off"]));
             let before = test.member(number).store().revision();
             test.act(&format!("{stop} s{number}")).wait(rng.below(500));
             test.act(&format!("delay all constant 30ms; restart s{number}"));

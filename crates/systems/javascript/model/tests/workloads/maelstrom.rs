@@ -47,7 +47,7 @@ fn correct_programs_pass() {
             .commands("1 c1 generate; 600 crash s1; 610 restart s1"),
         case(Workload::LinKv, NUMERIC_KEYS).set("servers", "1"),
         proxy("lin-kv"),
-        proxy("lin-kv").commands("700 power lin-kv1; 800 restart lin-kv1"),
+        proxy("lin-kv").commands("700 power off lin-kv1; 800 restart lin-kv1"),
     ] {
         assert_eq!(case.verdict(), "none", "{}", case.code);
         let log = sentences(&mut played(&case.saved(), 1_000));

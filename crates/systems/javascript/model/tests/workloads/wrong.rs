@@ -174,7 +174,7 @@ fn commit_without_majority() {
 fn vote_without_comparing_logs() {
     let case = Case::scripted().commands(
         "1 timeout s1 election; 100 isolate s3; 110 c1 write x 1 to s1; 300 crash s1; \
-         350 heal s3; 351 timeout s3 election",
+         350 reconnect s3; 351 timeout s3 election",
     );
     assert_breaks(
         &case,
