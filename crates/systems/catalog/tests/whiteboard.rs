@@ -1,9 +1,9 @@
 //! Moves are real steps, say what came of them, and replay from their links.
 
 mod figures;
-mod random;
+pub(crate) mod random;
 
-use playback::{OpensAt, RunEdit, Seek, Simulation};
+use playback::{ListedMove, OpensAt, RunEdit, Seek, Simulation};
 use run_format::{Action, ClockMode, SavedRun, Trigger, link};
 use scene::Window;
 use synod_catalog::playground;
@@ -92,18 +92,84 @@ fn typed_move_is_stored_in_one_form() {
 }
 
 #[test]
-fn console_stores_the_words_of_a_move_unless_on_the_whiteboard() {
-    let command = "c1 set /election heard by s2";
-    let mut live = reopen(&playground::start("redis").unwrap());
-    live.what_if("c1 DEL a heard by s2").unwrap();
-    assert!(!live.is_on_whiteboard());
-    assert!(!reopen(&live.save(OpensAt::Playhead)).is_on_whiteboard());
+fn hearers_make_a_move_in_every_console() {
+    for (system, request, quoted) in [
+        ("etcd", "c1 put a 1 heard by s2", "c1 put a \"1 heard by s2\""),
+        ("redis", "c1 DEL a heard by s1", "c1 DEL \"a heard by s1\""),
+        ("zookeeper", "c1 create /a x heard by s2", "c1 create /a \"x heard by s2\""),
+        ("registry", "i1 deregister heard by r1", "i1 register \"zone heard by s1\""),
+    ] {
+        for (command, is_move) in [(request, true), (quoted, false)] {
+            let mut sim = reopen(&playground::start(system).unwrap());
+            if system == "registry" && !is_move {
+                sim.what_if("i1 deregister").unwrap();
+                sim.seek_through_violations(Seek::To(sim.position().at_us + 120_000_000));
+            }
+            sim.what_if(command).unwrap();
+            sim.finish_move();
+            assert_eq!(sim.is_on_whiteboard(), is_move, "{command}");
+            let reopened = reopen(&sim.save(OpensAt::Playhead));
+            assert_eq!(reopened.position().digest, sim.position().digest, "{command}");
+        }
+    }
+}
 
-    let mut sim = board("zookeeper", &[]);
-    make(&mut sim, "c1 create /a \"heard by s2\"");
-    assert_eq!(sim.whiteboard().open_move_us(), None);
-    assert_eq!(reopen(&sim.save(OpensAt::Playhead)).position().digest, sim.position().digest);
-    assert!(sim.what_if(command).is_err(), "without the hearers, it has no data");
+#[test]
+fn prose_after_heard_by_is_told_to_use_quotes() {
+    let mut sim = reopen(&playground::start("zookeeper").unwrap());
+    let error = sim.what_if("c1 create /a news heard by chance").unwrap_err().to_string();
+    assert!(error.ends_with("put it in quotes"), "{error}");
+}
+
+#[test]
+fn only_stored_runs_have_the_old_faults() {
+    let mut sim = reopen(&playground::start("raft").unwrap());
+    sim.what_if("isolate s1; slow s2").unwrap();
+    for typed in ["heal s1", "normal s2", "power s3"] {
+        assert!(sim.what_if(typed).is_err(), "{typed}");
+    }
+}
+
+/// Four moves, with the playhead back at the end of the first.
+fn back_at_first_move() -> (Simulation, Vec<ListedMove>) {
+    let mut sim = board("raft", &[]);
+    for command in [
+        "timeout s1 heard by all",
+        "c1 put x 7 to s1 heard by s2",
+        "timeout s2 heard by all",
+        "crash s2",
+    ] {
+        make(&mut sim, command);
+    }
+    let moves = sim.whiteboard().moves();
+    sim.seek_through_violations(Seek::AfterStep(moves[0].last_step));
+    (sim, moves)
+}
+
+#[test]
+fn saved_whiteboard_keeps_its_later_moves() {
+    let (sim, moves) = back_at_first_move();
+    let reopened = reopen(&sim.save(OpensAt::Playhead));
+    assert_eq!(reopened.whiteboard().moves(), moves);
+    assert_eq!(reopened.save(OpensAt::Playhead), sim.save(OpensAt::Playhead));
+}
+
+#[test]
+fn undo_brings_back_the_replaced_moves() {
+    let (mut sim, moves) = back_at_first_move();
+    sim.what_if("timeout s3 heard by all; crash s3").unwrap();
+    sim.finish_move();
+    let branch = sim.interventions();
+    for _ in 0..2 {
+        sim.change(RunEdit::Undo).unwrap();
+        assert_eq!(sim.whiteboard().moves(), moves);
+        assert_eq!(sim.position().step, moves[0].last_step);
+        sim.change(RunEdit::Undo).unwrap();
+        assert_eq!(sim.whiteboard().moves(), moves[..3]);
+        sim.change(RunEdit::Redo).unwrap();
+        sim.change(RunEdit::Redo).unwrap();
+        assert_eq!(sim.interventions(), branch);
+    }
 }
 
 #[test]

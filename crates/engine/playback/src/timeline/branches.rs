@@ -15,9 +15,27 @@ pub(super) struct Branches {
     /// The abandoned branches with their numbers, oldest first.
     abandoned: Vec<(u32, Branch)>,
     last_number: u32,
-    /// The undone interventions, each with the suspension that it had made.
-    pub(super) undone: Vec<(ParsedIntervention<Cluster>, Option<Suspension>)>,
+    /// The branches that Undo brings back, newest last.
+    pub(super) replaced: Vec<Replaced>,
+    /// What Redo repeats, newest last.
+    pub(super) undone: Vec<Undone>,
     pub(super) undo_groups: UndoGroups,
+}
+
+/// A branch whose later interventions a new one has replaced.
+pub(super) struct Replaced {
+    /// The index of that new intervention.
+    pub(super) index: usize,
+    pub(super) branch: u32,
+    pub(super) undo_groups: UndoGroups,
+}
+
+/// One thing that Undo has done.
+pub(super) enum Undone {
+    /// It has removed an intervention, with the suspension that this had made.
+    Intervention(ParsedIntervention<Cluster>, Option<Suspension>),
+    /// It has brought back a branch, in place of a run with this many interventions.
+    Restored { count: usize, suspension: Option<Suspension>, undo_groups: UndoGroups },
 }
 
 /// An abandoned branch. It keeps no steps, since its interventions reproduce them.
@@ -31,13 +49,15 @@ pub(super) struct Branch {
 }
 
 impl Branches {
-    /// Keeps a branch, in place of the oldest if there are too many.
-    pub(super) fn keep(&mut self, branch: Branch) {
+    /// Keeps a branch, in place of the oldest if there are too many. Returns its number.
+    pub(super) fn keep(&mut self, branch: Branch) -> u32 {
         if self.abandoned.len() == BRANCHES_MAX {
-            self.abandoned.remove(0);
+            let (oldest, _) = self.abandoned.remove(0);
+            self.replaced.retain(|replaced| replaced.branch != oldest);
         }
         self.last_number += 1;
         self.abandoned.push((self.last_number, branch));
+        self.last_number
     }
 
     pub(super) fn take(&mut self, number: u32) -> Option<Branch> {

@@ -6,7 +6,7 @@ use protocol::Micros;
 use run_format::{DisplayNames, Intervention, SavedPosition, Suspension};
 use verify::ParsedIntervention;
 
-use super::branches::Branch;
+use super::branches::{Branch, Replaced, Undone};
 use super::history::History;
 use super::playhead::Playhead;
 use super::{Granularity, Timeline};
@@ -51,7 +51,9 @@ impl Timeline {
         if run.has_idled() {
             self.go_to(here);
         }
-        if !self.history.ends_at(&self.playhead) || done < self.script.interventions.len() {
+        if done < self.script.interventions.len() {
+            self.keep_replaced(done, &command.text, here.at);
+        } else if !self.history.ends_at(&self.playhead) {
             self.keep_branch(format!("before {}", command.text), here.at);
         }
         self.truncate(here.at);
@@ -100,11 +102,26 @@ impl Timeline {
         self.branches.undo_groups.is_split_at(self.script.interventions.len())
     }
 
-    /// Removes the last intervention with its group, and goes to where it was made.
+    /// Removes the last intervention with its group, and goes to where it was made. Those that it
+    /// has replaced come back.
     pub(crate) fn undo(&mut self) -> Result<(), Refused> {
         self.undo_one()?;
         while self.is_within_group() {
             self.undo_one()?;
+        }
+        let count = self.script.interventions.len();
+        if let Some(replaced) = self.branches.replaced.pop_if(|replaced| replaced.index == count)
+            && let Some(branch) = self.branches.take(replaced.branch)
+        {
+            let undo_groups =
+                std::mem::replace(&mut self.branches.undo_groups, replaced.undo_groups);
+            let suspension = self.script.suspension.clone();
+            self.branches.undone.push(Undone::Restored { count, suspension, undo_groups });
+            let here = self.playhead.moment();
+            let scripted_stops = self.playhead.run.scripted_stops().len();
+            self.adopt(branch);
+            self.go_to(here);
+            self.show_captions(scripted_stops);
         }
         Ok(())
     }
@@ -118,7 +135,7 @@ impl Timeline {
         self.digests.before_interventions.pop();
         self.return_to(at_us, nth);
         self.show_captions(suspension.as_ref().map_or(usize::MAX, |it| it.scripted_stops.into()));
-        self.branches.undone.push((last, suspension));
+        self.branches.undone.push(Undone::Intervention(last, suspension));
         Ok(())
     }
 
@@ -136,8 +153,23 @@ impl Timeline {
     }
 
     fn redo_one(&mut self) -> Result<(), Refused> {
-        let next = self.branches.undone.pop();
-        let (next, suspension) = next.ok_or_else(|| Refused("Nothing to redo".to_owned()))?;
+        let (next, suspension) = match self.branches.undone.pop() {
+            None => return Err(Refused("Nothing to redo".to_owned())),
+            Some(Undone::Intervention(next, suspension)) => (next, suspension),
+            Some(Undone::Restored { count, suspension, undo_groups }) => {
+                let Some(Undone::Intervention(next, _)) = self.branches.undone.last() else {
+                    unreachable!("only the undoing of an intervention restores a branch");
+                };
+                let Intervention { at_us, command, .. } = next.saved.clone();
+                self.keep_replaced(count, &command, Micros(at_us));
+                let script = Rc::make_mut(&mut self.script);
+                script.interventions.truncate(count);
+                script.suspension = suspension;
+                self.digests.before_interventions.truncate(count);
+                self.branches.undo_groups = undo_groups;
+                return self.redo_one();
+            }
+        };
         self.return_to(next.saved.at_us, next.saved.nth);
         let script = Rc::make_mut(&mut self.script);
         script.suspension = suspension.or(script.suspension.take());
@@ -168,19 +200,24 @@ impl Timeline {
         self.branches.undo_groups.truncate(branch.shared_interventions(&self.script));
         self.rewind(self.history.steps_before(fork));
         self.truncate(fork);
+        self.branches.undone.clear();
+        self.branches.replaced.clear();
+        self.adopt(branch);
+        // Put the playhead at the fork, so that the user can watch the difference.
+        self.seek_time(fork, self.budget(u32::MAX));
+        Ok(())
+    }
 
+    /// Continues the history, which ends at the playhead, with a branch up to its tip.
+    fn adopt(&mut self, branch: Branch) {
         let script = Rc::make_mut(&mut self.script);
         script.interventions = branch.interventions;
         script.suspension = branch.suspension;
         self.digests.before_interventions = branch.digests;
-        self.branches.undone.clear();
         // The user has seen the violations of this branch, so they do not stop it again.
         let reported = std::mem::replace(&mut self.violation_reported, u64::MAX);
         self.play(branch.tip, self.budget(u32::MAX), Granularity::ScriptedStops, &mut Unobserved);
         self.violation_reported = reported.max(self.playhead.steps());
-        // Put the playhead at the fork, so that the user can watch the difference.
-        self.seek_time(fork, self.budget(u32::MAX));
-        Ok(())
     }
 
     /// Replaces the display names, which must be valid. The history has sentences with the old
@@ -224,7 +261,14 @@ impl Timeline {
         self.version += 1;
     }
 
-    fn keep_branch(&mut self, label: String, from: Micros) {
+    /// Keeps the run as a branch, which comes back when the command with this index is undone.
+    fn keep_replaced(&mut self, index: usize, command: &str, from: Micros) {
+        let branch = self.keep_branch(format!("before {command}"), from);
+        let undo_groups = self.branches.undo_groups.clone();
+        self.branches.replaced.push(Replaced { index, branch, undo_groups });
+    }
+
+    fn keep_branch(&mut self, label: String, from: Micros) -> u32 {
         self.branches.keep(Branch {
             interventions: self.script.interventions.clone(),
             suspension: self.script.suspension.clone(),
@@ -232,7 +276,7 @@ impl Timeline {
             from,
             tip: self.history.tip,
             label,
-        });
+        })
     }
 
     /// Goes to this time and this step within it, and ends the current branch there.

@@ -12,6 +12,9 @@ use crate::input::host::Budget;
 use crate::observe::replay::{Moment, Unobserved};
 
 const FOREVER: Micros = World::<Cluster>::TIME_MAX;
+/// The most steps that a run plays beyond its saved position as it opens. Later moves are listed
+/// once playback reaches them.
+const LATER_STEPS_MAX: u32 = 200_000;
 
 impl Timeline {
     /// Plays one event: a step, or a stop that only shows a caption or asks a question.
@@ -154,6 +157,7 @@ impl Timeline {
                 self.violation_reported = self.violation_reported.max(self.playhead.steps());
                 let digest = self.playhead.world().digest().short();
                 self.digests.compare_at_saved_position(saved.digest, digest);
+                self.play_later_moves();
                 // A question that was open at the saved position is asked again.
                 self.show_captions(usize::MAX);
                 return StopReason::Reached;
@@ -161,6 +165,26 @@ impl Timeline {
             self.move_playhead(self.playhead.world().now());
         }
         StopReason::StepLimit
+    }
+
+    /// Puts the moves after the playhead into the history. The page lists only those that were played.
+    fn play_later_moves(&mut self) {
+        let later = &self.script.interventions[self.playhead.run.interventions_done()..];
+        let last_move = later.iter().rfind(|it| run_format::may_be_move(&it.saved.command));
+        let is_whiteboard = self.playhead.world().is_whiteboard();
+        // A crash or a restart may follow the last move.
+        let Some(last) = later.last().filter(|_| is_whiteboard).or(last_move) else { return };
+        let until = Micros(last.saved.at_us);
+        let here = self.playhead.moment();
+        let mut budget = self.budget(LATER_STEPS_MAX);
+        while budget.take_step() {
+            let until = if self.playhead.run.open_move().is_some() { FOREVER } else { until };
+            if self.advance(until, Granularity::Steps).is_none() {
+                break;
+            }
+            self.move_playhead(self.playhead.world().now());
+        }
+        self.go_to(here);
     }
 
     /// Goes to the stop with this index among those that the run has reached.

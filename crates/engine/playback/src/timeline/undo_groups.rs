@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 /// The indexes of each group of several interventions. A saved run does not have them.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct UndoGroups(Vec<Range<usize>>);
 
 impl UndoGroups {
