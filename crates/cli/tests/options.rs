@@ -37,7 +37,7 @@ const CASES: &[(&str, &[&str])] = &[
     ("run duel --until 1ms --invariants", &["--slide", "--slide 1"]),
     ("run deck.toml", &["--invariants", "--console", "--seed 1"]),
     (
-        "run --node ids.js --workload unique-ids --until 1ms --console --max-time 1min",
+        "run --node ids.js --workload unique-ids --until 300ms --console --max-time 1min",
         &["--step 1", "--set workload=echo", "--set values=with-zero"],
     ),
     ("show code.toml --node ids.js --set workload=unique-ids", &["--workload echo"]),

@@ -96,9 +96,9 @@ fn topology_takes_no_reply_of_a_request() {
     assert!(lines.len() == 2 && lines[1].contains("“read”"), "{section}");
 }
 
-/// The kind and the message of each warning of a run that has an `expect`.
+/// The kind and the message of each warning of a run, which ends before its actions.
 fn warnings(fields: &str) -> Vec<String> {
-    let report = run(&format!("until = '10ms'\n{fields}"), &["--json"]).json();
+    let report = run(fields, &["--json", "--until", "10ms"]).json();
     let line = |it: &serde_json::Value| {
         format!("{}: {}", it["kind"].as_str().unwrap(), it["message"].as_str().unwrap())
     };

@@ -18,23 +18,63 @@ fn script_that_does_not_happen_has_no_verdict() {
 }
 
 #[test]
-fn only_expect_demands_every_action() {
+fn every_command_has_to_happen() {
     for (action, reason) in [
         ("at = '1ms', do = 'restart s1'", "is refused"),
+        ("at = '1ms', do = 'crash s1; timeout s1 heard by s2'", "s1 is down"),
         ("at = '1s', do = 'crash s1'", "comes after the end"),
         ("when = 'leader elected', do = 'crash leader'", "does not happen"),
     ] {
-        let file = format!("system = 'raft'\nuntil = '10ms'\naction = [{{ {action} }}]");
-        synod(&["run", "-"], &file).assert_status(0);
-        let expecting = format!("{file}\nexpect = 'holds'");
-        synod(&["run", "-"], &expecting).assert_status(2).assert_prints(reason);
+        for expect in ["", "expect = 'holds'"] {
+            let file =
+                format!("system = 'raft'\nuntil = '10ms'\n{expect}\naction = [{{ {action} }}]");
+            let report = synod(&["run", "-", "--json"], &file).assert_status(2).json();
+            assert!(report["no_verdict_because"].as_str().unwrap().contains(reason), "{report}");
+        }
     }
 }
 
 #[test]
-fn early_end_is_not_held_against_the_script() {
-    let file = "system = 'raft'\nuntil = '2s'\nexpect = 'holds'\naction = [{ at = '1s', do = 'crash s1' }]";
-    synod(&["run", "-", "--until", "1ms"], file).assert_status(0);
+fn move_that_waits_for_its_timer_has_a_verdict() {
+    let file = r#"system = "javascript"
+        until = "10ms"
+        config = { workload = "election", progress = "off" }
+        action = [{ at = "1ms", do = "timeout s1 election heard by s2" }]
+        program.file = [{ text = 'function onStart(node) { node.setTimer("election", 99); } function onTimer() {}' }]"#;
+    assert_eq!(synod(&["run", "-"], file).assert_status(0).stderr, "");
+}
+
+#[test]
+fn violation_outranks_a_refused_command() {
+    let file = "system = 'raft'\nconfig = { servers = 3, bug = 'second-vote' }\naction = [\n\
+        { at = '1us', do = 'restart s1' },\n\
+        { at = '2us', do = 'timeout s1 heard by s2; timeout s3 heard by s2' }]";
+    synod(&["run", "-"], file).assert_status(1);
+}
+
+#[test]
+fn only_expect_demands_every_stop() {
+    let file =
+        "system = 'raft'\nuntil = '10ms'\naction = [{ when = 'leader elected', say = 'Now.' }]";
+    synod(&["run", "-"], file).assert_status(0);
+    synod(&["run", "-"], &format!("{file}\nexpect = 'holds'")).assert_status(2);
+}
+
+#[test]
+fn only_the_script_itself_is_held_against_a_run() {
+    let crash = "action = [{ at = '1s', do = 'crash s1' }]";
+    let task = "action = [{ at = '1ms', ask = 'Task: Elect.' }, { when = 'leader elected', do = 'crash leader', pause = true }]";
+    for (fields, options) in [
+        (format!("until = '2s'\nexpect = 'holds'\n{crash}"), &["--until", "1ms"][..]),
+        (format!("until = '1ms'\n{crash}"), &["--until", "2ms"]),
+        (format!("{crash}\nmoment = {{ at = '1ms', digest = '0000' }}"), &[]),
+        (format!("until = '1100ms'\n{crash}\nsuspension = {{ at = '1ms' }}"), &[]),
+        (format!("until = '10ms'\n{task}"), &[]),
+        ("until = '10ms'\nintervention = [{ at = '1ms', do = 'restart s1' }]".to_owned(), &[]),
+    ] {
+        let arguments = [&["run", "-"], options].concat();
+        synod(&arguments, &format!("system = 'raft'\n{fields}")).assert_status(0);
+    }
 }
 
 #[test]

@@ -5,6 +5,9 @@ use run_format::duration::show_us;
 use run_format::{Action, Expect, SavedRun, Trigger};
 use view_model::{ActionStatus, Frame, InvariantState, Warning};
 
+/// The most actions that a verdict names. The plan in the report has all of them.
+const REASONS_MAX: usize = 3;
+
 /// What a run amounts to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RunVerdict {
@@ -25,11 +28,19 @@ impl RunVerdict {
         if frame.violation.is_some() {
             return Self::Violated;
         }
-        // A script may well restart a server that runs, or wait for what need not happen. Only
-        // `expect` says that it has to go as written.
-        let reasons = if run.expect.is_some() { omissions(sim, run, frame) } else { mistakes(sim) };
-        if let Some(reason) = reasons.into_iter().next() {
-            return Self::NoVerdict(reason);
+        // A caption may well wait for what need not happen. Only `expect` says that it has to come.
+        let required = if run.expect.is_some() { Required::AllActions } else { Required::Commands };
+        let reasons = omissions(sim, run, frame, required);
+        if !reasons.is_empty() {
+            return Self::NoVerdict(reasons[..reasons.len().min(REASONS_MAX)].join(". "));
+        }
+        // With `expect`, its author has said what the run shows.
+        if run.program.is_some()
+            && run.expect.is_none()
+            && javascript_model::has_answered_nothing(sim.whiteboard().world())
+        {
+            let reason = "No request has been answered, so there was nothing to check";
+            return Self::NoVerdict(reason.to_owned());
         }
         match missed_violation(run, frame) {
             None => Self::Holds,
@@ -39,27 +50,46 @@ impl RunVerdict {
     }
 }
 
-/// The parts of a script that cannot happen, whatever the run does.
-fn mistakes(sim: &Simulation) -> Vec<String> {
-    let warnings = sim.setup().warnings().into_iter().filter(Warning::withholds_verdict);
-    warnings.map(|warning| warning.message).collect()
+/// Which actions of a script have to happen.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Required {
+    Commands,
+    /// Also those that only show something.
+    AllActions,
 }
 
 /// The parts of a script that did not happen.
-pub(crate) fn omissions(sim: &Simulation, run: &SavedRun, frame: &Frame) -> Vec<String> {
+pub(crate) fn omissions(
+    sim: &Simulation,
+    run: &SavedRun,
+    frame: &Frame,
+    required: Required,
+) -> Vec<String> {
     // A warning has the cause, of which an action that waits for ever is only the effect.
-    let mut omissions = mistakes(sim);
+    let warnings = sim.setup().warnings().into_iter().filter(Warning::withholds_verdict);
+    let mut omissions: Vec<String> = warnings.map(|warning| warning.message).collect();
     if !omissions.is_empty() {
         return omissions;
     }
+    // Opening the run has given each command an action of its own, as the frame has.
+    let script = sim.script().actions();
     // What follows a task happens only if the audience solves it.
-    let required = run.script.iter().position(Action::is_task).map_or(usize::MAX, |at| at + 1);
-    let end = show_us(frame.position.at_us);
-    for (status, action) in frame.script.iter().zip(&run.script).take(required) {
+    let count = script.iter().position(Action::is_task).map_or(usize::MAX, |at| at + 1);
+    let end_us = frame.position.at_us;
+    let end = show_us(end_us);
+    let is_at_shared_moment =
+        run.until_us == 0 && run.position.is_some_and(|shared| shared.at_us == end_us);
+    let mut is_cut_off = is_at_shared_moment || !has_ended(run, frame);
+    for (status, action) in frame.script.iter().zip(script).take(count) {
+        // `--until` may also end a run after its own end, and before this action.
+        is_cut_off |= run.length_us() < end_us && action.at_us() > Some(end_us);
+        if required == Required::Commands && action.command().is_empty() {
+            continue;
+        }
         let fate = match (&status.state, &action.trigger) {
             (ActionStatus::Done(_) | ActionStatus::Suspended, _) => continue,
             (ActionStatus::Refused(error), _) => format!("is refused: {error}"),
-            _ if !has_ended(run, frame) => continue,
+            _ if is_cut_off => continue,
             (ActionStatus::Pending, Trigger::At(_)) => {
                 format!("comes after the end of the run at {end}. Set `until` to a later time")
             }

@@ -8,7 +8,7 @@ use scene::Window;
 use view_model::{ActionStatus, Frame, InvariantState};
 
 use super::Runs;
-use crate::verdict;
+use crate::verdict::{self, Required};
 
 const FRAME_MS: u32 = 50;
 /// A step that plays for longer than this is finished by seeking.
@@ -152,7 +152,7 @@ fn check_to_end(sim: &mut Simulation, run: &SavedRun) -> Vec<String> {
     let end_us = run.length_us().max(sim.position().at_us);
     seek_time(sim, end_us);
     let frame = sim.frame(Window::default());
-    let mut problems = verdict::omissions(sim, run, &frame);
+    let mut problems = verdict::omissions(sim, run, &frame, Required::AllActions);
     problems.extend(verdict::missed_violation(run, &frame));
     let violated = frame.invariants.iter().filter(|it| it.state == InvariantState::Violated);
     let violated: Vec<&str> = violated.map(|it| it.name.as_str()).collect();
