@@ -117,3 +117,6 @@ fn execute(request: &str) -> String {
 pub(crate) fn address(workspace: &Workspace) -> String {
     workspace.bookmark(OpensAt::Playhead).address_fragment(&workspace.pane().run, &workspace.links)
 }
+
+/// A challenge of the user's own, with its solution.
+pub(crate) const CHALLENGE: &str = include_str!("test_support/challenge.toml");

@@ -25,6 +25,7 @@ mod why;
 use std::ffi::OsString;
 use std::io;
 
+use catalog::audience::SpeakerNotes;
 use clap::{Arg, ArgMatches, CommandFactory, FromArgMatches, Parser};
 
 use crate::base::{BUILD, Failure};
@@ -79,6 +80,9 @@ pub(crate) enum Command {
     Show {
         #[command(flatten)]
         source: Source,
+        /// Write the copy to send, which has no speaker notes and no solutions of tasks
+        #[arg(long)]
+        audience: bool,
     },
     Draw(Box<draw::Options>),
     Export(export::Options),
@@ -190,10 +194,13 @@ pub(crate) fn execute(command: &Command) -> Result<u8, Failure> {
         Command::History(options) => return history::history(options, &mut out),
         Command::Completions { shell } => completions::completions(*shell, &mut out)?,
         Command::Link { source, base, notes } => {
-            let notes = if *notes { link::Notes::Keep } else { link::Notes::Omit };
+            let notes = if *notes { SpeakerNotes::Included } else { SpeakerNotes::Omitted };
             link::link(source, base.as_deref().unwrap_or_default(), notes, &mut out)?;
         }
-        Command::Show { source } => show::show(source, &mut out)?,
+        Command::Show { source, audience } => {
+            let notes = if *audience { SpeakerNotes::Omitted } else { SpeakerNotes::Included };
+            show::show(source, notes, &mut out)?;
+        }
         Command::Draw(options) => draw::draw(options)?,
         Command::Export(options) => export::export(options, &mut out)?,
         Command::Why(options) => return why::why(options, &mut out),

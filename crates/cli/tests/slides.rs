@@ -85,11 +85,9 @@ fn export_warns_of_broken_code() {
 #[ignore = "slow: exports or plays whole decks"]
 fn link_has_the_notes_only_if_asked() {
     const TALK: &str = "deck = 1\n[[slide]]\ntitle = 'Hello'\nnotes = 'Secret'\nprose = 'Public'";
-    for (arguments, has_notes) in [
-        (&["link", "-"][..], false),
-        (&["link", "-", "--notes"], true),
-        (&["run", "-"], false),
-    ] {
+    for (arguments, has_notes) in
+        [(&["link", "-"][..], false), (&["link", "-", "--notes"], true), (&["run", "-"], false)]
+    {
         let output = synod(arguments, TALK).assert_status(0).stdout;
         let link = output.split_whitespace().next_back().unwrap();
         let file = synod(&["show", link], "").assert_status(0).stdout;

@@ -91,7 +91,7 @@ impl History {
         }
         self.store(replaced);
         let id = new_id();
-        if self.address.push(&replaced.fragment, &id, &current.fragment) {
+        if self.address.push(&replaced.address, &id, &current.address) {
             *self = Self { is_restoring: false, ..Self::new(Some(id), self.on_timer.clone()) };
         }
     }
@@ -105,7 +105,7 @@ impl History {
 
     /// Saves a changed run, and passes it to the shell, which shows its link after a crash.
     pub(super) fn run_changed(&mut self, workspace: &mut Workspace) {
-        shell::run(&workspace.bookmark(OpensAt::Start).quick_fragment());
+        shell::run(&workspace.bookmark(OpensAt::Start).own_fragment());
         if !self.is_restoring {
             self.save(workspace);
             // The address has a digest, which takes a replay. A write that an earlier change has
@@ -256,6 +256,7 @@ pub(super) fn destination() -> Option<Destination> {
 }
 
 fn parse(entry: Option<HistoryEntry>, link: Option<String>) -> Option<Destination> {
+    let fragment = entry.as_ref().map(|entry| entry.fragment.clone()).or_else(|| link.clone())?;
     let linked = |link: String| Destination::Link(Link::parse(&link));
     let mut destination = entry.map(Destination::of_entry).or_else(|| link.map(linked))?;
     let link = match &mut destination {
@@ -264,8 +265,8 @@ fn parse(entry: Option<HistoryEntry>, link: Option<String>) -> Option<Destinatio
         Destination::Link(link) => Some(link),
     };
     if let Some(deck) = link.and_then(Link::held_deck_mut) {
-        notes::restore(&StorageArea::Session, deck);
-        notes::restore(&StorageArea::Local, deck);
+        notes::restore(&StorageArea::Session, deck, &fragment);
+        notes::restore(&StorageArea::Local, deck, &fragment);
     }
     Some(destination)
 }

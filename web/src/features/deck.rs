@@ -44,6 +44,8 @@ pub(crate) struct OpenDeck {
     pub(crate) slider: Option<SliderState>,
     /// The fragment of the deck's link, which has no speaker notes. `None` if the deck is too long for a link.
     pub(crate) link: Option<String>,
+    /// The name under which this browser stores its speaker notes and solutions, if it has any.
+    notes_version: Option<String>,
     /// Whether the reader has asked for the code of the current slide.
     pub(crate) is_code_requested: bool,
     /// The stop that a link has asked for. A run whose code is not allowed yet cannot go there.
@@ -83,6 +85,7 @@ impl OpenDeck {
             built_in: decks::name(&deck),
             is_own: false,
             ids: deck.ids(),
+            notes_version: notes::version_of(&deck),
             slider: deck.slides.first().and_then(SliderState::of),
             deck: ByAddress::new(deck),
             index: 0,

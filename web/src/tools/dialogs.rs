@@ -334,12 +334,12 @@ impl Dialogs {
         if self.open == Some(Dialog::Editor) {
             return fx.push(export::toml("draft", self.editor.draft.text.to_string()));
         }
-        let (first, second) = if self.open == Some(Dialog::Share) {
-            self.share.bookmark(workspace).runs
+        let text = if self.open == Some(Dialog::Share) {
+            self.share.runs_to_send(workspace)
         } else {
-            workspace.session.save(OpensAt::Playhead)
+            let (first, second) = workspace.session.save(OpensAt::Playhead);
+            pair::write_optional(&first, second.as_ref())
         };
-        let text = pair::write_optional(&first, second.as_ref());
         fx.push(export::toml(&self.export_title(workspace), text));
     }
 

@@ -1,8 +1,9 @@
 //! Exports runs and decks as files and images.
 
+use catalog::audience::{self, Shared};
 use publish::embed_poster;
 use render::svg::{BelowStage, Theme, paint, paint_with_caption, with_notice};
-use run_format::deck::{self, Deck};
+use run_format::deck::Deck;
 use scene::Scene;
 use sequence_diagram::{Export, Format};
 use strip::Density;
@@ -36,8 +37,8 @@ pub(crate) fn image(format: Image, title: &str, svg: String) -> Effect {
     }
 }
 
-pub(crate) fn deck(deck: &Deck, fx: &mut Effects) {
-    fx.push(toml(if deck.title.is_empty() { "deck" } else { &deck.title }, deck::write(deck)));
+pub(crate) fn deck(deck: &Shared<Deck>, fx: &mut Effects) {
+    fx.push(toml(if deck.title.is_empty() { "deck" } else { &deck.title }, deck.file()));
 }
 
 /// Saves a file instead, if the talk is too long for a link.
@@ -50,7 +51,7 @@ pub(crate) fn copy_deck_link(
     if let Some(url) = workspace.links.deck_url(open_deck, notes) {
         fx.push(Effect::Copy(url));
     } else {
-        deck(&notes.copy_of(open_deck), fx);
+        deck(&audience::copy(open_deck, notes), fx);
     }
 }
 

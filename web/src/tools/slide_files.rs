@@ -10,6 +10,7 @@
 mod job;
 mod printed;
 
+use catalog::audience::Shared;
 use catalog::links::systems_of_deck;
 use run_format::deck::Deck;
 use yew::{AttrValue, Component, Context, Html, Properties, html};
@@ -22,7 +23,7 @@ use crate::ports::{address, document, focus};
 #[derive(Properties, PartialEq)]
 pub(crate) struct SlideFilesProps {
     /// Read when a button is pressed, so it may change while a file is being made.
-    pub(crate) deck: ByAddress<Deck>,
+    pub(crate) deck: ByAddress<Shared<Deck>>,
     /// The URL of the deck that the slides are from. It gives those of a lesson short links.
     #[prop_or_default]
     pub(crate) link: Option<AttrValue>,

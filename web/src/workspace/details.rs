@@ -65,7 +65,7 @@ mod tests {
     #[test]
     fn timeline_follows_from_run_and_host() {
         install_engine();
-        let free_run = workspace("").bookmark(playback::OpensAt::Start).quick_fragment();
+        let free_run = workspace("").bookmark(playback::OpensAt::Start).own_fragment();
         let links = ["#deck=raft", "#scenario=split-vote", &free_run, "#exercise=raft"];
         for (host, expected) in
             [(None, [false, false, true, true]), (Some(Host::Page), [false, false, false, true])]

@@ -13,7 +13,7 @@ impl Workspace {
     pub(super) fn refresh_full_page_url(&mut self) {
         let fragment = match &self.deck {
             Some(deck) if !self.is_off_script() => deck.fragment(&self.session),
-            Some(_) | None => self.bookmark(OpensAt::Playhead).quick_fragment(),
+            Some(_) | None => self.bookmark(OpensAt::Playhead).own_fragment(),
         };
         self.full_page_url = self.links.url(&fragment);
     }

@@ -16,6 +16,9 @@ use crate::ui::intent::{Code, WorkbenchIntent};
 pub(crate) struct HistoryEntry {
     /// The runs or the position in a deck, with the view options.
     pub(crate) fragment: String,
+    /// The same for the address bar, which gets copied and so has no solution.
+    #[serde(skip)]
+    pub(crate) address: String,
     /// The file of the deck, if it is too long for a link.
     deck: Option<String>,
     /// The file of the runs, if they are too long for a link or differ from their slide.
@@ -88,6 +91,7 @@ impl Workspace {
         let bookmark = self.bookmark(OpensAt::Playhead);
         let (fragment, runs) = bookmark.stored_runs();
         HistoryEntry {
+            address: bookmark.quick_address(),
             fragment,
             deck: bookmark.stored_deck(),
             runs,

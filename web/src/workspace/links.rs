@@ -1,5 +1,6 @@
 //! Writes the addresses of this page, and checks the digests in a link.
 
+use catalog::audience;
 use catalog::links::{Link, Links};
 use run_format::deck::Deck;
 
@@ -26,7 +27,7 @@ impl PageLinks {
 
     /// The URL of a deck for someone else. `None` if the deck is too long for a link.
     pub(crate) fn deck_url(&self, deck: &Deck, notes: SpeakerNotes) -> Option<String> {
-        let link = self.encoder.to_deck(&notes.copy_of(deck))?;
+        let link = self.encoder.to_deck(&audience::copy(deck, notes))?;
         Some(self.url(&format!("#{link}")))
     }
 

@@ -3,6 +3,7 @@
 //! It names what the recipient's page has already: a lesson and its stop, a scenario, an exercise.
 //! [`Changes`] add the user's faults and the moment. Only a run that has no name is written in full.
 
+use catalog::audience::{RunPair, Shared};
 use catalog::decks::{self, Runs};
 use catalog::links::{Changes, EXERCISE_PARAMETER, LinkOptions};
 use run_format::SavedRun;
@@ -130,7 +131,11 @@ impl Linker<'_> {
         if deck.card().is_some() {
             return self.link_into(deck, if deck.index == 0 { "" } else { &slide }, notes);
         }
-        let (own, (first, second)) = (deck.own_runs()?, &bookmark.runs);
+        if bookmark.hides_attempt(notes) {
+            return self.link_into(deck, &slide, notes);
+        }
+        let own = deck.own_runs()?;
+        let (first, second) = &*bookmark.shared_runs(notes);
         let changes = Changes::between(&own, first, second.as_ref())?;
         let is_held = self.pane.run.simulation.is_held();
         let moment = match (deck.exact_stop(self.session), self.session.first_change) {
@@ -158,15 +163,16 @@ impl Linker<'_> {
             let url = self.links.deck_url(&deck.deck.excerpt(deck.index), SpeakerNotes::Omitted)?;
             return Some(ShortLink { url, opens: Opens::Alone });
         }
-        self.link_to_exercise(bookmark).or_else(|| self.link_to_scenario(bookmark)).or_else(|| {
+        let runs = bookmark.shared_runs(notes);
+        self.link_to_exercise(&runs).or_else(|| self.link_to_scenario(&runs)).or_else(|| {
             let fragment = bookmark.shared_fragment(&self.pane.run, self.links, notes)?;
             Some(self.link(&fragment, Opens::Alone))
         })
     }
 
     /// An exercise goes by its name until its code is edited or its run is played.
-    fn link_to_exercise(&self, bookmark: &Bookmark) -> Option<ShortLink> {
-        let (first, second) = &bookmark.runs;
+    fn link_to_exercise(&self, runs: &Shared<RunPair>) -> Option<ShortLink> {
+        let (first, second) = &**runs;
         let step = &first.program.as_ref()?.step;
         let starter = self.workbench?.built_in_starter()?;
         let starter = Runs { first: starter, second: None, view: ThumbnailView::Cluster };
@@ -177,8 +183,8 @@ impl Linker<'_> {
         Some(self.link(&format!("#{EXERCISE_PARAMETER}{step}"), Opens::Exercise))
     }
 
-    fn link_to_scenario(&self, bookmark: &Bookmark) -> Option<ShortLink> {
-        let (first, second) = &bookmark.runs;
+    fn link_to_scenario(&self, runs: &Shared<RunPair>) -> Option<ShortLink> {
+        let (first, second) = &**runs;
         // The text search avoids parsing every file.
         let title_line = format!("title = \"{}\"", first.title);
         let mut candidates = catalog::scenarios().filter(|named| named.toml.contains(&title_line));

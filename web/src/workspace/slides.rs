@@ -1,5 +1,6 @@
 //! Opens decks, and turns the open runs into a slide.
 
+use catalog::audience::{self, SpeakerNotes};
 use catalog::decks::{self, Moment, Target};
 use catalog::links::{LinkOptions, LinkedDeck};
 use run_format::deck::{Content, Deck, NamedScenario, ShownCode, Slide};
@@ -22,7 +23,7 @@ impl Workspace {
     ) {
         self.replaced = Some(self.history_entry());
         self.playgrounds.leave(&self.session, Origin::Scenario);
-        let link = self.links.encoder.to_deck(&decks::for_audience(&deck));
+        let link = self.links.encoder.to_deck(&audience::copy(&deck, SpeakerNotes::Omitted));
         allow_built_in_code(&deck);
         if let Some(cursor) =
             cursor.as_mut().filter(|_| self.environment.host == Some(Host::Figure))

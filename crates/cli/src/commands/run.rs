@@ -1,10 +1,11 @@
 //! `synod run`: plays a run to its end, and writes its report and output files.
 
+mod seeds;
+
 use std::ffi::{OsStr, OsString};
 use std::io::{self, Write};
 
 use catalog::verdict::RunVerdict;
-use catalog::{MetricSpread, Seeds};
 use playback::trace::{RunEnd, TraceError, TraceOptions};
 use playback::{OpensAt, Seek, Simulation, StopReason};
 use run_format::SavedRun;
@@ -15,7 +16,6 @@ use view_model::{Frame, Warning, WarningKind};
 use crate::base::{BUILD, Failure, STEPS, is_dash};
 use crate::input::source::{self, Input, Source};
 use crate::input::{node, values};
-use crate::limits::batch::Jobs;
 use crate::limits::memory::MemoryLimit;
 use crate::limits::watchdog::MemoryGuard;
 use crate::output::{self, create};
@@ -44,8 +44,8 @@ pub(super) struct CommonOptions {
 /// and link. For a comparison it reports both runs and how they differ, but writes output files only
 /// for the first.
 ///
-/// A setting or an action that does not do what it seems to gets a warning. If a part of the script
-/// does not happen, the run has no verdict, and the exit status is 2. It is 1 if the violation that
+/// A setting or an action that does not do what it seems to gets a warning. If a command of the
+/// script is refused or does not happen, the run has no verdict, and the exit status is 2. It is 1 if the violation that
 /// `expect` names does not happen. The `solution` of a task is played too, and has to reach its goal.
 ///
 /// For a deck it plays every slide and lists its stops. The exit status is then 1 if a slide
@@ -56,7 +56,7 @@ pub(super) struct CommonOptions {
 pub(crate) struct Run {
     #[command(flatten)]
     common: CommonOptions,
-    /// Also run this many seeds, from 1 to 10000, and show the median and the 10th to 90th percentile beside each metric
+    /// Also run this many seeds, from 1 to 10000: name those that violate an invariant, and show the median and the 10th to 90th percentile beside each metric
     #[arg(long, value_name = "NUMBER", value_parser = catalog::batch::parse_seeds)]
     seeds: Option<usize>,
     /// Write every step as a line of JSON
@@ -196,11 +196,9 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
     let guard = saved.program.is_none().then(MemoryGuard::start);
     let stopped_at = stages.find_map(|end| play_to(&mut sim, end, guard.as_ref()));
     drop(guard);
-    // The other seeds would exceed the limit too, and so would a replay.
-    let seeds = options.seeds.filter(|_| stopped_at.is_none());
+    // A replay would exceed the limit too.
     let replays = !options.json && stopped_at.is_none();
     let final_run = SavedRun { names: saved.names.clone(), ..sim.save(OpensAt::Playhead) };
-    let until_us = sim.position().at_us;
     let end = stopped_at.and(final_run.position).map_or(end, RunEnd::SavedPosition);
     let frame = sim.frame(scene::Window::default());
     let mut result = RunResult {
@@ -220,11 +218,12 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
         console: options.console,
         source: None,
         misstep: None,
-        spreads: seeds.map(|seeds| (seeds, spreads(&saved, until_us, seeds))),
-        link: source::link(&final_run.without_solutions()),
+        spreads: None,
+        seed_violations: Vec::new(),
         saved: final_run,
         stopped_at,
     };
+    seeds::add_to(&mut result, &saved, &written, options.seeds);
     if let Some((mut out, format)) = metrics {
         format.write(&sim, &mut out)?;
         out.finish()?;
@@ -238,7 +237,9 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
     drop(sim);
     let digest = &result.frame.position.digest;
     if let Some(mut out) = trace {
-        let trace_options = TraceOptions { end, build: BUILD, link: result.link.as_deref() };
+        // A trace shows the moves anyway, and is replayed from its link.
+        let link = source::link(&result.saved.without_solutions());
+        let trace_options = TraceOptions { end, build: BUILD, link: link.as_deref() };
         let replayed = playback::trace::write(entry, &saved, &trace_options, &mut out)?;
         assert_eq!(&replayed, digest, "a replay is deterministic");
         out.finish()?;
@@ -303,12 +304,6 @@ fn impossible_state(entry: &SystemEntry, saved: &SavedRun) -> Option<Warning> {
     let message =
         format!("{} {}", verdict.headline(entry.system.spec().given_state?), verdict.detail());
     Some(Warning { kind: WarningKind::ImpossibleState, message })
-}
-
-/// The metrics of a run at this time, over this many seeds.
-fn spreads(saved: &SavedRun, until_us: u64, seeds: usize) -> Vec<MetricSpread> {
-    let seeds = Seeds::new(&SavedRun { until_us, ..saved.clone() }, None, seeds);
-    seeds.spreads(&Jobs::default().play(&seeds)).remove(0)
 }
 
 /// Applies `--until` and `--seed` to the run, and returns its end. With another seed,

@@ -6,6 +6,7 @@ use std::ffi::{OsStr, OsString};
 use std::io::{self, Write};
 use std::path::Path;
 
+use catalog::audience::SpeakerNotes;
 use page_server::{PageServer, Site};
 
 use crate::base::Failure;
@@ -62,7 +63,8 @@ pub(crate) fn serve(options: &Options, out: &mut dyn Write) -> Result<(), Failur
         None => String::new(),
         Some(run) => match source::open_any(run) {
             Err(_) if Path::new(run).is_dir() => return Err(not_a_page(Path::new(run))),
-            opened => opened?.link()?,
+            // The author presents it on this machine.
+            opened => opened?.link(SpeakerNotes::Included)?,
         },
     };
     let site = match page {

@@ -2,16 +2,20 @@
 
 use std::io::Write;
 
-use run_format::{deck, pair};
+use catalog::audience::{self, SpeakerNotes};
 
 use crate::base::Failure;
 use crate::input::source::{Content, Input, Source};
 
 /// Prints the file.
-pub(crate) fn show(source: &Source, out: &mut dyn Write) -> Result<(), Failure> {
+pub(crate) fn show(
+    source: &Source,
+    notes: SpeakerNotes,
+    out: &mut dyn Write,
+) -> Result<(), Failure> {
     let file = match source.open_content()? {
-        Content::Input(Input::Runs(runs)) => pair::write_optional(&runs.0, runs.1.as_ref()),
-        Content::Input(Input::Deck(deck)) => deck::write(&deck),
+        Content::Input(Input::Runs(runs)) => audience::copy(&*runs, notes).file(),
+        Content::Input(Input::Deck(deck)) => audience::copy(&deck, notes).file(),
         Content::StudentCopy(file) => file,
     };
     source.warn_without_exercise();

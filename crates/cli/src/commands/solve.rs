@@ -41,7 +41,8 @@ pub(super) fn solve(
         for made in simulation.whiteboard().moves() {
             history.push(format!("{} {}", made.summary, made.detail).trim_end().to_owned());
         }
-        link = source::link(&simulation.save(OpensAt::Playhead));
+        // These moves are what was asked for, so they stay in the link.
+        link = source::link(&simulation.save(OpensAt::Playhead).without_solutions());
     }
     let (verdict, status, reason) = match moves.len() {
         0 => ("unknown", 2, progress.failure()),

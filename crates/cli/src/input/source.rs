@@ -4,7 +4,8 @@ use std::ffi::{OsStr, OsString};
 use std::fmt::Display;
 use std::path::Path;
 
-use catalog::decks::{self, Place, SlideRun};
+use catalog::audience::{self, RunPair, SpeakerNotes};
+use catalog::decks::{self, Place, Runs, SlideRun};
 use catalog::links::{Form, Link, LinkContent, LinkedDeck, Links};
 use run_format::deck::Deck;
 use run_format::link::Fit;
@@ -177,12 +178,16 @@ fn open_run(name: &OsStr, part: Part<'_>) -> Result<SavedRun, Failure> {
 
 /// What to do if only the code keeps a run from fitting into a link.
 pub(crate) const CODE_TOO_LONG: &str =
-    "The code is too long for a link. `synod show` writes the run as a file";
+    "The code is too long for a link. `synod show --audience` writes the run as a file";
+
+/// What to do with a deck that does not fit into one.
+pub(crate) const DECK_TOO_LONG: &str =
+    "The deck is too long for a link. `synod show --audience` writes a file to send";
 
 /// The content of a file, a link or a built-in name.
 pub(crate) enum Input {
     /// A run, and the second run if it is a comparison.
-    Runs(Box<(SavedRun, Option<SavedRun>)>),
+    Runs(Box<RunPair>),
     Deck(Deck),
 }
 
@@ -202,25 +207,28 @@ impl Input {
     }
 
     /// The link, from `#` on.
-    pub(crate) fn link(&self) -> Result<String, Failure> {
-        let (link, kind) = match self {
-            Self::Runs(runs) => (comparison_link(&runs.0, runs.1.as_ref()), "run"),
-            Self::Deck(deck) => (deck_link(deck), "deck"),
+    pub(crate) fn link(&self, notes: SpeakerNotes) -> Result<String, Failure> {
+        let message = match self {
+            Self::Runs(runs) => match comparison_link(runs, notes) {
+                Some(link) => return Ok(link),
+                None if link::fit(&runs.0) == Fit::CodeTooLong => CODE_TOO_LONG,
+                None => "The run is too long for a link",
+            },
+            Self::Deck(deck) => match deck_link(deck, notes) {
+                Some(link) => return Ok(link),
+                None => DECK_TOO_LONG,
+            },
         };
-        link.ok_or_else(|| match self {
-            Self::Runs(runs) if link::fit(&runs.0) == Fit::CodeTooLong => {
-                Failure::Input(CODE_TOO_LONG.to_owned())
-            }
-            Self::Runs(_) | Self::Deck(_) => {
-                Failure::Input(format!("The {kind} is too long for a link"))
-            }
-        })
+        Err(Failure::Input(message.to_owned()))
     }
 }
 
 /// The link to a deck, from `#` on, if it is short enough to be opened again.
-pub(crate) fn deck_link(deck: &Deck) -> Option<String> {
-    let link = |deck: &Deck| Links::default().to_deck(deck).map(|link| format!("#{link}"));
+pub(crate) fn deck_link(deck: &Deck, notes: SpeakerNotes) -> Option<String> {
+    let link = |deck: &Deck| {
+        let fragment = Links::default().to_deck(&audience::copy(deck, notes))?;
+        Some(format!("#{fragment}"))
+    };
     link(deck).or_else(|| {
         let mut slides = deck.clone();
         slides.remove_prose();
@@ -266,7 +274,8 @@ fn validate(content: &LinkContent, part: Part<'_>, prefix: &str) -> Result<Input
         }
         LinkContent::Scenario(scenario) => {
             let runs = scenario.runs_at_stop().map_err(|error| failure(&error))?;
-            (normalize::run(&runs.first), runs.second.map(Ok))
+            let first = normalize::run(&runs.first);
+            (as_attempt(first), runs.second.map(Ok))
         }
         // A link with faults or a moment of its own is about that run, and not about its deck.
         LinkContent::Deck(deck) if matches!(part, Part::Whole) && deck.place.changes.is_none() => {
@@ -322,7 +331,14 @@ fn runs_of_slide(
     if matches!(part, Part::LinkedStop) {
         return Ok((slide.first_at_stop()?, None));
     }
-    Ok((slide.runs.first, slide.runs.second))
+    let Runs { first, second, .. } = slide.runs;
+    Ok((if decks::name(&deck).is_some() { as_attempt(first) } else { first }, second))
+}
+
+/// A built-in run as its reader has played it. With its solution it would count as its author's,
+/// whose moves a link leaves out.
+fn as_attempt(built_in: SavedRun) -> SavedRun {
+    if built_in.interventions.is_empty() { built_in } else { built_in.without_solutions() }
 }
 
 fn warn_without_code(run: &SavedRun) {
@@ -342,15 +358,17 @@ pub(crate) fn open_with_ids(saved: &SavedRun) -> Result<playback::Simulation, Fa
     catalog::open(&unnamed).map_err(Failure::Input)
 }
 
-/// The link to a run, from `#` on, if it is short enough to be opened again.
+/// The link to a run for an audience, from `#` on, if it is short enough to be opened again.
 pub(crate) fn link(saved: &SavedRun) -> Option<String> {
-    comparison_link(saved, None)
+    comparison_link(&(saved.clone(), None), SpeakerNotes::Omitted)
 }
 
 /// The link to a run or a comparison. A comparison may be twice as long.
-pub(crate) fn comparison_link(saved: &SavedRun, second: Option<&SavedRun>) -> Option<String> {
-    let fits = std::iter::once(saved).chain(second).all(|run| link::fit(run) == Fit::Fits);
-    fits.then(|| format!("#{}", Links::default().to_runs(saved, second)))
+pub(crate) fn comparison_link(runs: &RunPair, notes: SpeakerNotes) -> Option<String> {
+    let shared = audience::copy(runs, notes);
+    let (first, second) = &*shared;
+    let fits = std::iter::once(first).chain(second).all(|run| link::fit(run) == Fit::Fits);
+    fits.then(|| format!("#{}", Links::default().to_runs(&shared)))
 }
 
 /// The file of a built-in scenario.

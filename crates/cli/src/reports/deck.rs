@@ -2,6 +2,7 @@
 
 use std::io::{self, Write};
 
+use catalog::audience::SpeakerNotes;
 use catalog::decks::slider::SliderRuns;
 use catalog::decks::{self, DryRun, Runs, SlideStep};
 use run_format::deck::{Deck, Slide};
@@ -69,12 +70,12 @@ impl<'a> DeckReport<'a> {
         writeln!(out, "\nSlides checked: {}. Failed: {}.", self.slides.len(), self.failed())?;
         match self.link() {
             Some(link) => writeln!(out, "\nLink\n  {link}"),
-            None => writeln!(out, "\nThe deck is too long for a link. Share its file."),
+            None => writeln!(out, "\n{}.", source::DECK_TOO_LONG),
         }
     }
 
     fn link(&self) -> Option<String> {
-        source::deck_link(&decks::for_audience(self.deck))
+        source::deck_link(self.deck, SpeakerNotes::Omitted)
     }
 
     /// The report for `--json`.

@@ -4,7 +4,6 @@ use catalog::verdict::RunVerdict;
 use serde_json::{Value, json};
 use view_model::{InvariantState, InvariantStatus, Transcript, ViolationReport};
 
-use crate::input::source;
 use crate::reports::code::source_json;
 use crate::reports::run_result::RunResult;
 use crate::reports::{lanes_json, prediction};
@@ -12,7 +11,7 @@ use crate::reports::{lanes_json, prediction};
 /// The report of a run or a comparison.
 pub(crate) fn report(result: &RunResult, second: Option<&RunResult>) -> Value {
     let mut report = run_json(result);
-    report["link"] = json!(source::comparison_link(&result.saved, second.map(|it| &it.saved)));
+    report["link"] = json!(result.link(second));
     report["compared_with"] = json!(second.map(run_json));
     report
 }
@@ -23,6 +22,10 @@ fn run_json(result: &RunResult) -> Value {
         let spread = it.spread;
         json!({ "metric": it.label, "p10": spread.low, "median": spread.median, "p90": spread.high })
     });
+    let seed_violations = result
+        .seed_violations
+        .iter()
+        .map(|violation| json!({ "seed": violation.seed, "invariant": violation.invariant }));
     let (verdict, reason) = match &result.verdict {
         RunVerdict::Holds => ("holds", None),
         RunVerdict::Violated => ("violated", None),
@@ -53,6 +56,7 @@ fn run_json(result: &RunResult) -> Value {
         "injections": lanes_json::injections(&result.lanes),
         "metrics": frame.metrics,
         "spreads": spreads.collect::<Vec<_>>(),
+        "seed_violations": seed_violations.collect::<Vec<_>>(),
     })
 }
 

@@ -1,11 +1,13 @@
 //! What the reports of a run are made from.
 
 use catalog::MetricSpread;
+use catalog::audience::SpeakerNotes;
 use catalog::verdict::RunVerdict;
 use playback::Reply;
 use run_format::SavedRun;
 use view_model::{Alert, Frame, Lanes, SourceLine, Transcript, Warning};
 
+use crate::input::source;
 use crate::limits::memory::MemoryLimit;
 use crate::reports::code::Console;
 
@@ -46,13 +48,26 @@ pub(crate) struct RunResult {
     pub(crate) saved: SavedRun,
     /// With `--seeds`, the number of seeds and the percentiles of the metrics.
     pub(crate) spreads: Option<(usize, Vec<MetricSpread>)>,
-    /// The link to the end of the run, unless the run is too long for a link.
-    pub(crate) link: Option<String>,
+    /// With `--seeds`, those that violate an invariant.
+    pub(crate) seed_violations: Vec<SeedViolation>,
     /// The memory limit, if the run stopped there before its end.
     pub(crate) stopped_at: Option<MemoryLimit>,
 }
 
+/// A seed with which the run violates an invariant.
+pub(crate) struct SeedViolation {
+    pub(crate) seed: u64,
+    /// The name of the invariant.
+    pub(crate) invariant: String,
+}
+
 impl RunResult {
+    /// The link to the end of this run and the one beside it, unless they are too long for a link.
+    pub(crate) fn link(&self, second: Option<&Self>) -> Option<String> {
+        let runs = (self.saved.clone(), second.map(|second| second.saved.clone()));
+        source::comparison_link(&runs, SpeakerNotes::Omitted)
+    }
+
     /// The exit status of `synod run`.
     pub(crate) const fn status(&self) -> u8 {
         match self.verdict {

@@ -1,5 +1,6 @@
 //! The text report of a run.
 
+use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use catalog::verdict::{RunVerdict, missed_violation};
@@ -26,7 +27,7 @@ pub(crate) fn write_all(
     output::write_printable(out, |out| {
         report(result, out)?;
         second.into_iter().try_for_each(|second| report_second(result, second, out))?;
-        match source::comparison_link(&result.saved, second.map(|it| &it.saved)) {
+        match result.link(second) {
             Some(link) => writeln!(out, "\nLink\n  {link}"),
             None if link::fit(&result.saved) == Fit::CodeTooLong => {
                 writeln!(out, "\n{}.", source::CODE_TOO_LONG)
@@ -84,6 +85,7 @@ fn report(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
         }
     }
     report_invariants(result, out)?;
+    report_seeds(result, out)?;
     report_replies(&result.replies, out)?;
     match result.saved.program {
         Some(_) => result.console.write(&result.transcript, out)?,
@@ -122,6 +124,9 @@ fn report_invariants(result: &RunResult, out: &mut dyn Write) -> io::Result<()> 
         (_, true) if matches!(result.verdict, RunVerdict::NoVerdict(_)) => {
             writeln!(out, "  None is violated in the part that was played.")?;
         }
+        (count, true) if !result.seed_violations.is_empty() => {
+            writeln!(out, "  All {count} hold with this seed, but not with the seeds below.")?;
+        }
         (1, true) => writeln!(out, "  The only one holds; --invariants lists it.")?,
         (1, false) => writeln!(out, "  The other one holds; --invariants lists it.")?,
         (count, true) => writeln!(out, "  All {count} hold; --invariants lists them.")?,
@@ -144,6 +149,26 @@ fn report_invariants(result: &RunResult, out: &mut dyn Write) -> io::Result<()> 
         }
     }
     Ok(())
+}
+
+/// Names the first seeds that violate each invariant.
+fn report_seeds(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
+    const NAMED_MAX: usize = 20;
+    let (Some((count, _)), Some(first)) = (&result.spreads, result.seed_violations.first()) else {
+        return Ok(());
+    };
+    let mut by_invariant: BTreeMap<&str, Vec<String>> = BTreeMap::new();
+    for violation in &result.seed_violations {
+        by_invariant.entry(&violation.invariant).or_default().push(violation.seed.to_string());
+    }
+    writeln!(out, "\nSeeds")?;
+    for (invariant, seeds) in by_invariant {
+        let total = seeds.len();
+        let named = seeds[..total.min(NAMED_MAX)].join(", ");
+        let more = if total > NAMED_MAX { " and more; --json lists all" } else { "" };
+        writeln!(out, "  VIOLATED {invariant}, with {total} of {count} seeds: {named}{more}")?;
+    }
+    writeln!(out, "  --seed {} plays the first.", first.seed)
 }
 
 fn report_script(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {

@@ -237,20 +237,6 @@ pub fn name(deck: &Deck) -> Option<&'static str> {
     candidates.find(|lesson| lesson.opens_as(&deck)).map(|lesson| lesson.name)
 }
 
-/// Whether a link to this deck would hold speaker notes or solutions. That of a built-in deck has
-/// only its name.
-pub fn has_private_notes(deck: &Deck) -> bool {
-    let has_solution =
-        |slide: &Slide| matches!(&slide.content, Content::Run(runs) if runs.0.has_solution());
-    deck.slides.iter().any(|slide| !slide.notes.is_empty() || has_solution(slide))
-        && name(deck).is_none()
-}
-
-/// The deck whose link an audience gets. A built-in one stays whole, so that its link is its name.
-pub fn for_audience(deck: &Deck) -> Deck {
-    if has_private_notes(deck) { deck.clone().for_audience() } else { deck.clone() }
-}
-
 /// Checks that a deck has slides, and that each of them opens, with every value of its slider.
 pub fn check(deck: &Deck) -> Result<(), String> {
     if deck.slides.is_empty() {

@@ -4,6 +4,7 @@
 //! To register a system, add its model to the list in `systems.rs`. The page, the command line, the
 //! fuzzer and the shared tests find it there. A deck ([`decks::COURSE`]) is optional.
 
+pub mod audience;
 pub mod batch;
 pub mod challenges;
 mod counterpart;
@@ -34,7 +35,7 @@ pub use gallery::{COMPARISONS, Card, bug_example, comparisons, gallery, slide_ca
 use playback::Simulation;
 use run_format::SavedRun;
 use scene::Window;
-pub use seeds::{MetricSpread, Seeds, SeedsRequest};
+pub use seeds::{MetricSpread, PlayedSeed, Seeds, SeedsRequest};
 pub use settings::{change_setting, remove_bug, size_key};
 use system_api::{Scenario, SystemEntry};
 pub use systems::{DEFAULT_SYSTEM, LISTINGS, Listing, SYSTEMS, loaded_systems};

@@ -32,6 +32,7 @@ pub use self::link::{
 };
 pub use self::needs::{systems_of_deck, systems_of_lessons};
 pub use self::options::LinkOptions;
+use crate::audience::{RunPair, Shared};
 use crate::decks::{self, Runs};
 
 const KEY: &str = "digest";
@@ -53,7 +54,9 @@ pub struct Links {
 
 impl Links {
     /// The fragment of a link to a run or a comparison, without its `#`.
-    pub fn to_runs(&self, first: &SavedRun, second: Option<&SavedRun>) -> String {
+    pub fn to_runs(&self, runs: &Shared<RunPair>) -> String {
+        let (first, second) = &**runs;
+        let second = second.as_ref();
         pair::encode_optional(first, second) + &self.digest_part(first, second)
     }
 
@@ -65,7 +68,7 @@ impl Links {
 
     /// The fragment of a link to a deck, without its `#`; `None` if the deck is too long for a link.
     /// A built-in deck is linked by name, which always opens its current version.
-    pub fn to_deck(&self, deck: &Deck) -> Option<String> {
+    pub fn to_deck(&self, deck: &Shared<Deck>) -> Option<String> {
         if let Some(name) = decks::name(deck) {
             return Some(format!("deck={name}"));
         }

@@ -1,13 +1,17 @@
 //! Every level can be won as written, by no fewer moves, and not with its rule.
 
+mod goals;
+mod sentences;
+
 use playback::{OpensAt, Simulation};
 use run_format::deck::{Content, Deck};
 use run_format::{SavedRun, link};
 use sim::{Step, World};
+use synod_catalog::audience::{self, SpeakerNotes};
 use synod_catalog::challenges::{
     self, Advice, Draft, Purpose, Search, SearchProgress, SearchRequest,
 };
-use synod_catalog::decks::{self, CHALLENGES, tasks};
+use synod_catalog::decks::{CHALLENGES, tasks};
 use synod_catalog::{SYSTEMS, playground};
 use system_api::whiteboard::{Position, Sketcher, plan_move};
 use system_api::{Cluster, plain_choice};
@@ -197,8 +201,8 @@ fn played_moves_become_a_challenge() {
 
     let deck = Deck { slides: vec![Content::Run(Box::new((run, None))).into()], ..Deck::default() };
     let has_solution = |deck: &Deck| run_format::deck::write(deck).contains("solution = ");
-    assert!(has_solution(&deck) && !has_solution(&decks::for_audience(&deck)));
-    assert!(has_solution(&decks::for_audience(&CHALLENGES.deck())));
+    assert!(has_solution(&deck) && !has_solution(&audience::copy(&deck, SpeakerNotes::Omitted)));
+    assert!(has_solution(&audience::copy(&CHALLENGES.deck(), SpeakerNotes::Omitted)));
 }
 
 #[test]

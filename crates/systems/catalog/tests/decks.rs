@@ -5,6 +5,7 @@ use run_format::Action;
 use run_format::deck::{self, Content};
 use scene::{Panel, Window};
 use synod_catalog::SYSTEMS;
+use synod_catalog::audience::{self, SpeakerNotes};
 use synod_catalog::decks::slider::{self, SliderRuns};
 use synod_catalog::decks::{self, Runs};
 use synod_catalog::links::{Link, LinkContent};
@@ -167,7 +168,8 @@ fn decks_round_trip() {
     for built_in in course() {
         let deck = built_in.deck();
         assert_eq!(deck::read(&deck::write(&deck)).as_ref(), Ok(&deck), "{}", built_in.name);
-        let link = format!("#{}", synod_catalog::links::Links::default().to_deck(&deck).unwrap());
+        let shared = audience::copy(&deck, SpeakerNotes::Included);
+        let link = format!("#{}", synod_catalog::links::Links::default().to_deck(&shared).unwrap());
         assert_eq!(link, format!("#deck={}", built_in.name));
         let LinkContent::Deck(linked) = Link::parse(&link).content else { panic!("{link}") };
         assert_eq!(linked.checked(), Ok(deck));

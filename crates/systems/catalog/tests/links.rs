@@ -5,6 +5,7 @@
 
 use run_format::deck::Content;
 use run_format::{Action, SavedPosition, SavedRun, Trigger, link};
+use synod_catalog::audience::{self, Shareable, Shared, SpeakerNotes};
 use synod_catalog::decks::{self, Runs};
 use synod_catalog::links::{Form, Link, LinkContent, Links};
 use synod_catalog::{COMPARISONS, SYSTEMS};
@@ -23,12 +24,16 @@ fn with_slower_network(run: &SavedRun) -> SavedRun {
     changed
 }
 
+fn shared<T: Shareable>(content: &T) -> Shared<T> {
+    audience::copy(content, SpeakerNotes::Included)
+}
+
 #[test]
 #[ignore = "slow: plays long or many runs"]
 fn detects_changed_run() {
     for entry in SYSTEMS {
         let run = Runs::of_scenario(&entry.scenarios[0]).first;
-        let link = Links::default().to_runs(&run, None);
+        let link = Links::default().to_runs(&shared(&(run.clone(), None)));
         assert_eq!(run_format::read(&link).unwrap().script.len(), run.script.len());
         assert_eq!(divergence(&link), None, "{}", entry.name);
         let changed = link::encode(&with_slower_network(&run)) + digest_part(&link);
@@ -42,19 +47,23 @@ fn detects_change_after_saved_position() {
     let mut run = SavedRun::new("raft");
     run.script = vec![Action::new(Trigger::At(2_000_000), "crash s1", "")];
     run.position = Some(SavedPosition { at_us: 1_000_000, nth: 0, digest: 0 });
-    let link = Links::default().to_runs(&run, None);
+    let link = Links::default().to_runs(&shared(&(run.clone(), None)));
     "crash s2".clone_into(&mut run.script[0].statement);
     assert!(divergence(&(link::encode(&run) + digest_part(&link))).is_some());
 
     run.position = Some(SavedPosition { at_us: 3_000_000, nth: 0, digest: 0 });
-    assert_eq!(Links::default().to_runs(&run, None), link::encode(&run), "the moment covers it");
+    assert_eq!(
+        Links::default().to_runs(&shared(&(run.clone(), None))),
+        link::encode(&run),
+        "the moment covers it"
+    );
 }
 
 #[test]
 fn names_changed_comparison_run() {
     let Runs { first, second, .. } = Runs::of_scenario(&COMPARISONS[0]);
     let (links, second) = (Links::default(), second.unwrap());
-    let link = links.to_runs(&first, Some(&second));
+    let link = links.to_runs(&shared(&(first.clone(), Some(second.clone()))));
     assert_eq!(divergence(&link), None);
     let changed =
         run_format::pair::encode(&first, &with_slower_network(&second)) + digest_part(&link);
@@ -64,12 +73,12 @@ fn names_changed_comparison_run() {
 #[test]
 fn names_changed_slide() {
     let (links, mut deck) = (Links::default(), decks::built_in("raft").unwrap().deck());
-    assert_eq!(links.to_deck(&deck).unwrap(), "deck=raft");
+    assert_eq!(links.to_deck(&shared(&deck)).unwrap(), "deck=raft");
     // A copy of the whole lesson is too long for a link.
     deck.slides.truncate(4);
     let run = SavedRun::new("paxos");
     deck.slides.insert(1, Content::Run(Box::new((run.clone(), None))).into());
-    let link = links.to_deck(&deck).unwrap();
+    let link = links.to_deck(&shared(&deck)).unwrap();
     assert_eq!(divergence(&format!("#{link}&slide=3")), None);
     deck.slides[1] = Content::Run(Box::new((with_slower_network(&run), None))).into();
     let changed = run_format::deck::link::encode(&deck).unwrap() + digest_part(&link);
@@ -80,7 +89,7 @@ fn names_changed_slide() {
 #[ignore = "slow: plays long or many runs"]
 fn finds_digests_in_email() {
     let (links, run) = (Links::default(), SavedRun::new("raft"));
-    let link = format!("#{}", links.to_runs(&run, None));
+    let link = format!("#{}", links.to_runs(&shared(&(run.clone(), None))));
     let body = format!("#{}", link::encode(&with_slower_network(&run)));
     let changed = body.clone() + digest_part(&link);
     let corruptions: [fn(&str) -> String; 4] = [
@@ -100,7 +109,7 @@ fn finds_digests_in_email() {
 #[test]
 fn ignores_truncated_digests() {
     let links = Links::default();
-    let link = links.to_runs(&SavedRun::new("raft"), None);
+    let link = links.to_runs(&shared(&(SavedRun::new("raft"), None)));
     for cut in 1..=digest_part(&link).len() {
         assert_eq!(divergence(&link[..link.len() - cut]), None);
     }
@@ -121,7 +130,8 @@ fn digest_stops_at_step_limit() {
 }
 
 fn recorded_digest(until_us: u64) -> String {
-    let link = Links::default().to_runs(&SavedRun { until_us, ..SavedRun::new("raft") }, None);
+    let link =
+        Links::default().to_runs(&shared(&(SavedRun { until_us, ..SavedRun::new("raft") }, None)));
     digest_part(&link).replace("&digest=", "")
 }
 

@@ -8,6 +8,7 @@ mod teachers;
 #[cfg(test)]
 mod tests;
 
+use catalog::audience::{self, SpeakerNotes};
 use catalog::decks::{BuiltIn, COURSE};
 use catalog::links::Links as Encoder;
 use maud::{Html, html};
@@ -64,10 +65,11 @@ pub fn is_generated(page: &str) -> bool {
 
 /// A deck as `index.html`. `page` is the address of the live page.
 pub fn export(deck: &Deck, page: Option<&str>, preview: Preview) -> Export {
+    let deck = &*audience::copy(deck, SpeakerNotes::Omitted);
     let name = catalog::decks::name(deck);
     let link_to = |copy: Deck| match name {
         Some(name) => Some(format!("deck={name}")),
-        None => Encoder::default().to_deck(&copy.for_audience()),
+        None => Encoder::default().to_deck(&audience::copy(&copy, SpeakerNotes::Omitted)),
     };
     let ids = deck.ids();
     // Each slide is a deck of its own, because a whole deck is often too long for a link.

@@ -19,7 +19,7 @@ mod working_copy;
 
 use std::rc::Rc;
 
-use catalog::decks;
+use catalog::audience::{self, Shareable};
 use run_format::check::{TEXT_MAX, TITLE_MAX};
 use run_format::deck::{Content, Deck, NOTES_MAX, PROSE_MAX, Slide};
 use run_format::solution::ANSWER_MAX;
@@ -135,11 +135,11 @@ impl DeckDraft {
                             <p class="hint">{ "Too long for a link." }</p>
                             { send_file_button(ExportAction::CopyDeckLink, intent) }
                         }
-                        if decks::has_private_notes(deck) {
+                        if deck.is_private() {
                             { notes_switch(self.notes_in_link, &on_notes) }
                         }
                         <SlideFiles
-                            deck={ByAddress::new(self.notes_in_link.copy_of(deck))}
+                            deck={ByAddress::new(audience::copy(deck, self.notes_in_link))}
                             {link}
                         />
                     }
@@ -272,7 +272,7 @@ impl Form<'_> {
             </>
         };
         let heading = format!("Slide {}", index + 1);
-        self.side(&heading, buttons, heading.clone(), self.fields(index, slide))
+        self.side(&heading, buttons, self.draft.selections.to_string(), self.fields(index, slide))
     }
 
     fn fields(&self, index: usize, slide: &Slide) -> Html {

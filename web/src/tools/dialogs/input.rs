@@ -1,5 +1,6 @@
 //! Handles the inputs that open a dialog or come from one.
 
+use catalog::audience::{self, SpeakerNotes};
 use catalog::decks::Runs;
 use render::svg::Theme;
 use run_format::Arrangement;
@@ -129,7 +130,8 @@ impl Dialogs {
             ExportAction::SaveDeck => {
                 let to_send =
                     self.share.talk_to_send().filter(|_| self.open == Some(Dialog::Share));
-                export::deck(&to_send.unwrap_or_else(|| self.current_deck(workspace)), fx);
+                let own = || audience::copy(&self.current_deck(workspace), SpeakerNotes::Included);
+                export::deck(&to_send.unwrap_or_else(own), fx);
             }
             ExportAction::CopyLink => self.share.copy_link(fx),
             ExportAction::SaveFile => self.save_file(workspace, fx),

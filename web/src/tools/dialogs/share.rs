@@ -7,7 +7,8 @@ mod panels;
 mod tests;
 mod view;
 
-use catalog::decks::{self, has_private_notes};
+use catalog::audience::{self, Shareable, Shared};
+use catalog::decks;
 use playback::OpensAt;
 use publish::embed_poster;
 use render::svg::BelowStage;
@@ -43,6 +44,26 @@ enum Subject {
     Runs,
 }
 
+/// What the dialog says of the runs, beyond their link.
+#[derive(Default)]
+struct Contents {
+    has_own_solution: bool,
+    moves: SharedMoves,
+}
+
+/// How the moves that are shared differ from those on screen.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+enum SharedMoves {
+    #[default]
+    AsOnScreen,
+    /// The author's attempt at their challenge is left out.
+    NoAttempt,
+    /// The user has gone back, and the moves after the playhead are left out.
+    NoLater,
+    /// This many of them are included.
+    Later(usize),
+}
+
 /// The open panel, with what takes too long to compute for each render.
 enum Panel {
     /// `poster` is an SVG document, for a link of which the site has no poster.
@@ -50,7 +71,7 @@ enum Panel {
         poster: Option<String>,
     },
     Slides {
-        deck: ByAddress<Deck>,
+        deck: ByAddress<Shared<Deck>>,
         link: String,
         is_first_only: bool,
     },
@@ -80,6 +101,7 @@ pub(crate) struct ShareState {
     subject: Subject,
     /// `None` if only a file can hold the subject.
     link: Option<ShortLink>,
+    contents: Contents,
     panel: Option<Panel>,
     pub(super) title: String,
     note: String,
@@ -103,11 +125,11 @@ impl ShareState {
             None => edited_talk.map(ByAddress::new),
         };
         // A run does not know the answer of Show me, so its link takes that along as its note.
-        let answer = workspace.pane().answered.map(|experiment| experiment.answer);
+        let answer = workspace.pane().answer();
         let mut state = Self {
             whole,
             title: first.title.clone(),
-            note: answer.unwrap_or(&first.about).to_owned(),
+            note: answer.unwrap_or_else(|| first.about.clone()),
             ..Self::default()
         };
         state.refresh(None, workspace);
@@ -179,20 +201,22 @@ impl ShareState {
         self.whole.as_ref().filter(|_| self.scope == ShareScope::WholeDeck)
     }
 
-    /// The copy of the talk to send, if its file has to take the place of a link.
-    pub(super) fn talk_to_send(&self) -> Option<Deck> {
-        let talk = self.whole.as_ref().filter(|_| self.link.is_none())?;
-        Some(self.notes.copy_of(talk))
+    /// The copy of the talk to send as a file.
+    pub(super) fn talk_to_send(&self) -> Option<Shared<Deck>> {
+        Some(audience::copy(self.whole.as_deref()?, self.notes))
+    }
+
+    /// The file of the runs to send.
+    pub(super) fn runs_to_send(&self, workspace: &Workspace) -> String {
+        self.bookmark(workspace).shared_runs(self.notes).file()
     }
 
     /// Whether the link or a file could hold speaker notes or a solution. The link of an edited run has no deck.
     fn offers_notes(&self, workspace: &Workspace) -> bool {
         let has_deck = workspace.deck.is_some() || self.scope == ShareScope::WholeDeck;
         let has_slides = matches!(self.panel, Some(Panel::Slides { .. }));
-        let has_own_solution = workspace.pane().run.saved.has_solution()
-            && self.link.as_ref().is_none_or(|link| link.opens == Opens::Alone);
-        has_own_solution
-            || (has_deck || has_slides) && self.whole.as_deref().is_some_and(has_private_notes)
+        self.contents.has_own_solution
+            || (has_deck || has_slides) && self.whole.as_deref().is_some_and(Deck::is_private)
     }
 
     fn refresh(&mut self, panel: Option<SharePanel>, workspace: &mut Workspace) {
@@ -202,15 +226,36 @@ impl ShareState {
             Some(deck) if deck.card().is_some() => Subject::Card,
             Some(_) | None => Subject::Runs,
         };
+        let bookmark = self.bookmark(workspace);
         self.link = match self.scope {
             ShareScope::WholeDeck => self.link_to_deck(workspace),
-            ShareScope::Moment => {
-                workspace.linker().short_link(&self.bookmark(workspace), self.notes)
-            }
+            ShareScope::Moment => workspace.linker().short_link(&bookmark, self.notes),
+        };
+        self.contents = Contents {
+            has_own_solution: bookmark.has_own_solution(),
+            moves: self.shared_moves(&bookmark, workspace),
         };
         self.copy_result = None;
         let panel = panel.filter(|panel| self.offers(*panel));
         self.panel = panel.map(|panel| self.prepare(panel, workspace));
+    }
+
+    fn shared_moves(&self, bookmark: &Bookmark, workspace: &Workspace) -> SharedMoves {
+        if bookmark.hides_attempt(self.notes) {
+            return SharedMoves::NoAttempt;
+        }
+        let simulation = &workspace.session.runs.in_order()[0].run.simulation;
+        let made = simulation.interventions_made();
+        let all = simulation.timeline().intervention_count();
+        if !simulation.is_on_whiteboard() || made == all {
+            return SharedMoves::AsOnScreen;
+        }
+        let (shared, _) = &*bookmark.shared_runs(self.notes);
+        if shared.interventions.len() < all {
+            SharedMoves::NoLater
+        } else {
+            SharedMoves::Later(all - made)
+        }
     }
 
     fn offers(&self, panel: SharePanel) -> bool {
@@ -261,7 +306,7 @@ impl ShareState {
         let page = workspace.links.url("");
         let deck_link = self.link_to_deck(workspace).map_or_else(|| page.clone(), |link| link.url);
         if let Some(whole) = self.whole.as_ref().filter(|_| !self.saves_one_slide) {
-            let deck = ByAddress::new(self.notes.copy_of(whole));
+            let deck = ByAddress::new(audience::copy(&**whole, self.notes));
             return Panel::Slides { deck, link: deck_link, is_first_only: false };
         }
         let (slides, link) = match &workspace.deck {
@@ -274,11 +319,10 @@ impl ShareState {
             Some(_) | None => (vec![changed_slide(workspace)], page),
         };
         let title = self.heading(workspace).to_owned();
-        let mut deck = Deck { title, slides, ..Deck::default() };
         // The notes of a lesson are public.
-        if self.whole.as_deref().and_then(decks::name).is_none() {
-            deck = self.notes.copy_of(&deck);
-        }
+        let is_lesson = self.whole.as_deref().and_then(decks::name).is_some();
+        let notes = if is_lesson { SpeakerNotes::Included } else { self.notes };
+        let deck = audience::copy(&Deck { title, slides, ..Deck::default() }, notes);
         Panel::Slides { deck: ByAddress::new(deck), link, is_first_only: true }
     }
 
@@ -297,12 +341,10 @@ impl ShareState {
     }
 
     /// What is open, with the title, the note and the moment that this dialog gives it.
-    pub(super) fn bookmark(&self, workspace: &Workspace) -> Bookmark {
+    fn bookmark(&self, workspace: &Workspace) -> Bookmark {
         let opens_at = if self.opens_at_start { OpensAt::Start } else { OpensAt::Playhead };
         let mut bookmark = workspace.bookmark(opens_at);
-        let (first, _) = &mut bookmark.runs;
-        self.title.trim().clone_into(&mut first.title);
-        self.note.trim().clone_into(&mut first.about);
+        bookmark.describe(self.title.trim(), self.note.trim());
         bookmark
     }
 

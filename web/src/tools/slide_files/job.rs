@@ -1,5 +1,6 @@
 //! Makes one slide file, in steps between which the page takes input. Unmounting it cancels it.
 
+use catalog::audience::Shared;
 use publish::slides::{Builder, Image, Page, pptx};
 use run_format::deck::Deck;
 use scene::geometry::to_f64;
@@ -28,7 +29,7 @@ pub(crate) enum Format {
 #[derive(Clone, Properties, PartialEq)]
 pub(crate) struct JobProps {
     pub(super) format: Format,
-    pub(super) deck: ByAddress<Deck>,
+    pub(super) deck: ByAddress<Shared<Deck>>,
     /// See [`Builder::first_slide_only`].
     pub(super) is_first_only: bool,
     /// See [`Builder::new`].

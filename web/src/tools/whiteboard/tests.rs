@@ -137,31 +137,6 @@ fn start_over_gives_the_protocol_of_the_paper_and_keeps_the_size() {
     assert!(page.workspace.pane().data.frame.scene.spares.is_empty());
 }
 
-const CHALLENGE: &str = r#"system = "raft"
-config = { servers = 3, bug = "second-vote" }
-action = [
-    { at = "1us", do = "whiteboard" },
-    { when = "immediately", ask = "Task: Two leaders.", solution = ["timeout s1 heard by s2", "timeout s3 heard by s2"] },
-    { when = "election safety violated", say = "Two.", pause = true },
-]
-"#;
-
-#[test]
-fn links_for_a_class_lack_the_solution() {
-    use crate::ui::intent::SpeakerNotes;
-    let page = workspace(CHALLENGE);
-    let bookmark = page.bookmark(OpensAt::Start);
-    let has_solution = |link: &str| run_format::read(link).unwrap().has_solution();
-    for (notes, expected) in [(SpeakerNotes::Omitted, false), (SpeakerNotes::Included, true)] {
-        assert_eq!(
-            has_solution(&page.linker().short_link(&bookmark, notes).unwrap().url),
-            expected
-        );
-    }
-    assert!(!has_solution(&bookmark.address_fragment(&page.pane().run, &page.links)));
-    assert!(has_solution(&page.history_entry().fragment), "a reload keeps it");
-}
-
 #[test]
 fn only_an_own_win_is_recorded() {
     use crate::features::deck::progress::wins;

@@ -1,9 +1,9 @@
 //! User input that opens a dialog, or comes from one.
 
+use catalog::audience::SpeakerNotes;
 use catalog::decks::BuiltIn;
 use catalog::experiment::ExperimentRequest;
 use catalog::model_check::ModelCheckRequest;
-use run_format::deck::Deck;
 
 use super::deck::{Edit, PauseEdit, TalkStart};
 use super::diagram::DiagramFile;
@@ -149,14 +149,6 @@ pub(crate) enum ShareScope {
     WholeDeck,
 }
 
-/// Whether the link to a deck holds its speaker notes.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum SpeakerNotes {
-    #[default]
-    Omitted,
-    Included,
-}
-
 /// A part of the share dialog that opens below its buttons.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum SharePanel {
@@ -184,14 +176,4 @@ pub(crate) enum ShareIntent {
     /// Whether a slide file has only the slide on screen, and not its whole deck.
     OnlyThisSlide(bool),
     Notes(SpeakerNotes),
-}
-
-impl SpeakerNotes {
-    /// The copy of a deck that others get, in a link or in a file.
-    pub(crate) fn copy_of(self, deck: &Deck) -> Deck {
-        match self {
-            Self::Included => deck.clone(),
-            Self::Omitted => catalog::decks::for_audience(deck),
-        }
-    }
 }

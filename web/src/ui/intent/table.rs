@@ -207,7 +207,7 @@ table! {
     Dialog(DialogAction::NewTalk) => row("new-talk", "Start a new talk", "Start another talk; your present one is kept", &[]).in_section(HelpSection::Decks),
     Tool(ToolAction::PresentDraft) => row("present-draft", "Present", "Present your talk from its first slide", &[]).in_section(HelpSection::Decks),
     Export(ExportAction::CopyDeckLink) => row("copy-deck", "Copy link", "Copy the link to all slides", &[]).in_section(HelpSection::Decks),
-    Export(ExportAction::SaveDeck) => row("save-deck", "Save as file", "Save all slides as a TOML file, with their speaker notes", &[]).in_section(HelpSection::Decks),
+    Export(ExportAction::SaveDeck) => row("save-deck", "Save as file", "Save all slides as a TOML file", &[]).in_section(HelpSection::Decks),
     Tool(ToolAction::DeckAsText) => row("deck-as-text", "Edit as TOML", "Open your talk in the text editor", &[]).in_section(HelpSection::Decks),
     Tool(ToolAction::EditOpenDeck) => row("edit-deck", "Edit a copy", "Make a copy of these slides your talk; your present one is kept", &[]).in_section(HelpSection::Decks),
 }

@@ -1,5 +1,6 @@
 //! The links from a slide file to the live page.
 
+use catalog::audience::{self, SpeakerNotes};
 use catalog::decks;
 use catalog::links::{Links, is_local};
 use run_format::deck::Deck;
@@ -34,7 +35,9 @@ impl LiveLinks {
         } else {
             // The title of the deck would take room that the slide may need.
             let alone = Deck { title: String::new(), ..deck.excerpt(index) };
-            Links::default().to_deck(&alone.for_audience()).ok_or(TooLong)?
+            Links::default()
+                .to_deck(&audience::copy(&alone, SpeakerNotes::Omitted))
+                .ok_or(TooLong)?
         };
         let url = format!("{address}#{fragment}");
         if url.len() <= LENGTH_MAX { Ok(Some(url)) } else { Err(TooLong) }

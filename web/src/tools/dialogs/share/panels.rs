@@ -5,7 +5,7 @@ use run_format::check::{TEXT_MAX, TITLE_MAX};
 use sequence_diagram::Format;
 use yew::{AttrValue, Callback, Event, Html, html};
 
-use super::view::{View, own_copy_hint};
+use super::view::View;
 use super::{Panel, Subject};
 use crate::ports::events;
 use crate::ports::files::image_url;
@@ -44,7 +44,6 @@ impl View<'_> {
                 html! {
                     <div class="button-row">
                         { button(ExportAction::SaveDeck, "", self.intent) }
-                        { self.state.whole.as_deref().map(own_copy_hint) }
                     </div>
                 }
             }

@@ -1,5 +1,7 @@
 //! Shares from every kind of screen, and opens each link in a fresh workspace.
 
+mod secrets;
+
 use catalog::decks::SlideRun;
 use catalog::decks::scripted_stops_reached;
 use catalog::links::{Link, LinkContent};
@@ -368,12 +370,12 @@ fn edited_slide_offers_its_whole_talk() {
     let fx = &mut Effects::default();
     state.update(ShareIntent::Scope(ShareScope::WholeDeck), &mut page, fx);
     state.update(ShareIntent::Toggle(SharePanel::Slides), &mut page, fx);
-    let for_audience = catalog::decks::for_audience(&talk);
+    let for_audience = audience::copy(&talk, SpeakerNotes::Omitted);
     assert!(matches!(&state.panel, Some(Panel::Slides { deck, .. }) if **deck == for_audience));
     assert_eq!(open(&copied(&mut state)).deck.unwrap().deck.ids(), talk.ids());
     assert!(!holds_notes(&copied(&mut state)));
     state.update(WITH_NOTES, &mut page, fx);
-    assert!(matches!(&state.panel, Some(Panel::Slides { deck, .. }) if **deck == talk));
+    assert!(matches!(&state.panel, Some(Panel::Slides { deck, .. }) if ***deck == talk));
     assert!(holds_notes(&copied(&mut state)));
     assert!(state.warnings(&page).iter().any(|warning| warning.contains("speaker notes")));
 }
@@ -384,7 +386,7 @@ fn slides_of_a_moment_have_its_faults() {
     perform(Act::Crash, page, &mut Rng::new(1));
     let state = share(page, [ShareIntent::Toggle(SharePanel::Slides)]);
     let Some(Panel::Slides { deck, .. }) = state.panel else { panic!("Slides is closed") };
-    assert!(*deck == *page.deck.as_ref().unwrap().deck, "it is the whole deck unless asked");
+    assert!(**deck == *page.deck.as_ref().unwrap().deck, "it is the whole deck unless asked");
 
     let state =
         share(page, [ShareIntent::Toggle(SharePanel::Slides), ShareIntent::OnlyThisSlide(true)]);

@@ -1,10 +1,10 @@
 //! The share dialog: what is shared, its link, and the row of other ways to pass it on.
 
-use catalog::decks::has_private_notes;
+use catalog::audience::Shareable;
 use run_format::deck::Deck;
 use yew::{AttrValue, Callback, Html, html};
 
-use super::{CopyResult, LINK_ID, PANEL_ID, Panel, ShareState, Subject};
+use super::{CopyResult, LINK_ID, PANEL_ID, Panel, ShareState, SharedMoves, Subject};
 use crate::features::caption::CaptionText;
 use crate::features::deck::{OpenDeck, figure};
 use crate::tools::dialogs::thumbnail;
@@ -101,9 +101,18 @@ impl ShareState {
         if self.subject == Subject::Card {
             return format!("{place}.");
         }
+        let later = match self.contents.moves {
+            SharedMoves::NoAttempt => {
+                return format!("{place}. Opens the challenge unplayed, without your moves.");
+            }
+            SharedMoves::AsOnScreen => String::new(),
+            SharedMoves::NoLater => " The later moves are left out.".to_owned(),
+            SharedMoves::Later(1) => " It also has the later move.".to_owned(),
+            SharedMoves::Later(count) => format!(" It also has the {count} later moves."),
+        };
         let has_changes = workspace.session.first_change.is_some() || workspace.is_off_script();
         let changes = if has_changes { ", with your changes" } else { "" };
-        format!("{place}{changes}. Opens at {}", self.moment(workspace))
+        format!("{place}{changes}. Opens at {}{later}", self.moment(workspace))
     }
 
     /// The stop or the time at which the runs open, as the end of a sentence.
@@ -116,6 +125,8 @@ impl ShareState {
             format!("“{}”", caption.announcement())
         } else if self.opens_at_start || stop == Some(0) || session.at_us() == 0 {
             "the start.".to_owned()
+        } else if workspace.pane().run.simulation.is_on_whiteboard() {
+            "the move on screen.".to_owned()
         } else {
             format!("{}.", seconds(session.at_us()))
         }
@@ -140,8 +151,7 @@ impl ShareState {
         }
         if *opens == Opens::OwnDeck && self.notes == SpeakerNotes::Included {
             warnings.push("Anyone with this link can read the speaker notes.".to_owned());
-        } else if self.notes == SpeakerNotes::Included && workspace.pane().run.saved.has_solution()
-        {
+        } else if self.notes == SpeakerNotes::Included && self.contents.has_own_solution {
             warnings.push("Anyone with this link can read the solution.".to_owned());
         }
         warnings
@@ -161,7 +171,7 @@ pub(crate) fn send_file_button(action: ExportAction, intent: &Callback<Intent>) 
 /// What stands beside **Save as file**.
 pub(crate) fn own_copy_hint(deck: &Deck) -> Html {
     html! {
-        if has_private_notes(deck) {
+        if deck.is_private() {
             <span class="hint" id="own-copy">
                 { "This is your own copy, with the speaker notes." }
             </span>
