@@ -21,7 +21,10 @@ fn script_that_does_not_happen_has_no_verdict() {
 fn every_command_has_to_happen() {
     for (action, reason) in [
         ("at = '1ms', do = 'restart s1'", "is refused"),
-        ("at = '1ms', do = 'crash s1; timeout s1 heard by s2'", "s1 is down"),
+        (
+            "at = '1ms', do = 'crash s1; timeout s1 heard by s2'",
+            "“timeout s1 heard by s2” is refused",
+        ),
         ("at = '1s', do = 'crash s1'", "comes after the end"),
         ("when = 'leader elected', do = 'crash leader'", "does not happen"),
     ] {

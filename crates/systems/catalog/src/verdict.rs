@@ -97,7 +97,14 @@ pub(crate) fn omissions(
                 "does not happen before the run ends at {end}. If it needs more time, set `until`"
             ),
         };
-        omissions.push(format!("The action {} {fate}", status.trigger));
+        // Many actions may follow at once, so their trigger would not tell them apart.
+        let follows_at_once =
+            matches!(&action.trigger, Trigger::When(when) if when == Trigger::IMMEDIATELY);
+        if follows_at_once && !action.command().is_empty() {
+            omissions.push(format!("The action “{}” {fate}", action.command()));
+        } else {
+            omissions.push(format!("The action {} {fate}", status.trigger));
+        }
     }
     omissions
 }
