@@ -80,6 +80,13 @@ impl Session {
             self.remove_added_clients(fx);
         }
         self.after_change(fx);
+        // The moves that have come back wait for the user, as they did before they were replaced.
+        let simulation = &self.runs.active.run.simulation;
+        let has_later =
+            simulation.interventions_made() < simulation.timeline().intervention_count();
+        if change == RunEdit::Undo && has_later && simulation.is_on_whiteboard() {
+            self.pause(fx);
+        }
     }
 
     /// Notes where the script is left, if this is the first change. The frame is still that of before.

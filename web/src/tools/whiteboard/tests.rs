@@ -103,6 +103,11 @@ fn move_after_going_back_replaces_the_later_ones() {
     page.compose(2, "Run for leader", &[]);
     page.press(WhiteboardIntent::Send);
     assert_eq!(page.commands(), ["timeout s1 heard by all", "timeout s3 heard by all"]);
+
+    page.input(Workspace::undo);
+    assert_eq!(page.board.moves.len(), 3, "Undo brings them back");
+    assert_eq!(page.workspace.pane().position().step, page.board.moves[0].last_step);
+    assert!(!page.workspace.session.player.will_play());
 }
 
 #[test]
