@@ -7,13 +7,13 @@ mod panels;
 mod tests;
 mod view;
 
-use catalog::audience::{self, Shareable, Shared};
+use catalog::audience::{self, RunPair, Shareable, Shared};
 use catalog::decks;
 use playback::OpensAt;
 use publish::embed_poster;
 use render::svg::BelowStage;
 use run_format::deck::link::parameter;
-use run_format::deck::{Deck, Slide};
+use run_format::deck::{Content, Deck, Slide};
 
 pub(super) use self::view::{notes_switch, own_copy_hint, send_file_button};
 use crate::base::ByAddress;
@@ -293,7 +293,15 @@ impl ShareState {
             return None;
         }
         if let Some(deck) = self.shared_deck() {
-            return Some(embed_poster::of_cover(self.heading(workspace), deck));
+            let deck = audience::copy(&**deck, self.notes);
+            return Some(embed_poster::of_cover(self.heading(workspace), &deck));
+        }
+        // The picture on screen would show the attempt that the link leaves out.
+        if self.contents.moves == SharedMoves::NoAttempt {
+            let runs = RunPair::clone(&self.bookmark(workspace).shared_runs(self.notes));
+            let deck =
+                Deck { slides: vec![Content::Run(Box::new(runs)).into()], ..Deck::default() };
+            return Some(embed_poster::of_cover(self.heading(workspace), &deck));
         }
         match &workspace.deck {
             Some(open) if open.card().is_some() => embed_poster::of_card(&open.deck, open.index),

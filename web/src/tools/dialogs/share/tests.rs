@@ -6,7 +6,6 @@ use catalog::decks::SlideRun;
 use catalog::decks::scripted_stops_reached;
 use catalog::links::{Link, LinkContent};
 use playback::Seek;
-use run_format::deck::Content;
 use verify::Rng;
 
 use super::*;

@@ -65,11 +65,15 @@ fn outputs(page: &mut Workspace, notes: SpeakerNotes) -> Vec<(String, String)> {
         add("QR code", contents(&state.scannable_link(page).unwrap()));
         add("file", state.runs_to_send(page));
         state.talk_to_send().into_iter().for_each(|talk| add("talk", talk.file()));
-        for panel in [SharePanel::More, SharePanel::Slides] {
+        for panel in [SharePanel::More, SharePanel::Slides, SharePanel::Embed] {
             state.update(ShareIntent::Toggle(panel), page, &mut Effects::default());
             match &state.panel {
                 Some(Panel::More { full_link: Some(link) }) => add("full link", contents(link)),
                 Some(Panel::Slides { deck, .. }) => add("slides", deck.file()),
+                // A picture shows only an attempt, so it need not have the marker if asked.
+                Some(Panel::Embed { poster: Some(poster) }) if notes == SpeakerNotes::Omitted => {
+                    add("poster", poster.clone());
+                }
                 Some(Panel::More { .. } | Panel::Embed { .. } | Panel::Picture) | None => {}
             }
         }
@@ -89,6 +93,7 @@ fn marker_is_only_in_what_the_author_asks_for() {
         (talk(), attempt),
     ] {
         let page = &mut open(&file);
+        page.environment.has_site = true;
         if !moves.is_empty() {
             play(page, moves);
         }
