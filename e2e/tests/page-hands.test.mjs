@@ -79,20 +79,20 @@ test("the event log is one tab stop, and arrow keys move among its lines", async
 
 test("single keys can be switched off, and stay off", async () => {
   const page = await synod.openPage();
-  await api(page).pause();
-  // There is a leader for the key to crash.
-  await api(page).seek(1_000_000);
+  const assertOff = async () => {
+    await page.keyboard.press("g");
+    // A function key still works, which it would not behind the dialog of that letter.
+    await page.keyboard.press("F2");
+    await eventually.match(() => page.innerText("dialog h2"), /name/i);
+  };
   await page.keyboard.press("?");
   await page.click("dialog .switch");
   await page.keyboard.press("Escape");
-  await page.keyboard.press("F8");
-  assert.deepEqual(await faults(page), []);
+  await page.waitForSelector("dialog", { state: "detached" });
+  await assertOff();
   await page.reload();
   await isReady(page);
-  await api(page).pause();
-  await api(page).seek(1_000_000);
-  await page.keyboard.press("F8");
-  assert.deepEqual(await faults(page), []);
+  await assertOff();
   await page.done();
 });
 
