@@ -112,12 +112,15 @@ fn quote_line(system: &str, line: &str) -> Option<String> {
 /// The data of a znode is all between its path and the options, and only quotes around all of it
 /// are syntax. `at` is the offset of the words within it.
 fn quote_znode_data(line: &str, at: usize) -> Option<String> {
-    // In `multi`, each operation ends at a `;`.
-    let operation = line[..at].rfind(';').map_or(0, |sign| sign + 1);
-    let verb_end = operation + find_word(&line[operation..at], &["create", "set"])?;
+    // A `;` may begin another command or another operation of `multi`, or it may be data.
+    let after_signs = line[..at].rmatch_indices(';').map(|(sign, _)| sign + 1);
+    let verb_end = after_signs
+        .chain([0])
+        .find_map(|start| Some(start + find_word(&line[start..at], &["create", "set"])?))?;
     let path = verb_end + line[verb_end..at].find('/')?;
     let start = path + line[path..].find(' ')? + 1;
-    let mut end = line[at..].find(';').map_or(line.len(), |sign| at + sign);
+    let separator = if find_word(line, &["multi"]).is_some() { ";" } else { "; " };
+    let mut end = line[at..].find(separator).map_or(line.len(), |sign| at + sign);
     while let Some(option) = ZNODE_OPTIONS.iter().find_map(|option| {
         let option_end = find_word(&line[at..end], &[option])?;
         Some(at + option_end - option.len())
@@ -167,6 +170,7 @@ mod tests {
             ("redis", "c1 DEL a Heard By s2", "c1 DEL a Heard \"By\" s2"),
             ("zookeeper", "c1 create -e /a x heard by s2", "c1 create -e /a \"x heard by s2\""),
             ("zookeeper", "c1 set /a heard by s2 -v 1 -s", "c1 set /a \"heard by s2\" -v 1 -s"),
+            ("zookeeper", "c1 set /a a;b heard by c;d", "c1 set /a \"a;b heard by c;d\""),
             ("registry", "i1 register heard by s2", "i1 register \"heard by s2\""),
         ] {
             for (format, expected) in [

@@ -62,6 +62,28 @@ const INVARIANTS: [(&str, &Words); 4] = [
 /// The first words of ZooKeeper's labels, as `focus` names them.
 const ZOOKEEPER_LABELS: &Words = &[("ls", "list")];
 
+/// The words besides the names of nodes that could follow the verb of an old fault.
+const TARGETS: [&str; 18] = [
+    "and",
+    "all",
+    "partition",
+    "bridge",
+    "ring",
+    "candidate",
+    "crashed",
+    "follower",
+    "halves",
+    "holder",
+    "instance",
+    "leader",
+    "majority",
+    "master",
+    "minority",
+    "primary",
+    "replica",
+    "spare",
+];
+
 /// What may stand between the commands of one action.
 const SEPARATORS: [char; 5] = [';', '&', '；', '＆', LINE_BREAK];
 
@@ -145,24 +167,28 @@ fn faults(text: &str) -> String {
     let mut translated = String::new();
     for part in text.split_inclusive(SEPARATORS) {
         let command = part.trim_end_matches(SEPARATORS).trim_matches([' ', '$', '>']);
+        let lower = command.to_lowercase();
         let is_quoted = translated.matches('"').count() % 2 == 1;
-        match fault(&command.to_lowercase()) {
-            Some(today) if !is_quoted => translated.push_str(&part.replacen(command, &today, 1)),
+        // Within a line, prose such as `; power outage` is the data of a request.
+        let starts_line = translated.is_empty() || translated.ends_with(LINE_BREAK);
+        let is_command = starts_line || lower.split([' ', ',']).skip(1).all(may_name_nodes);
+        match fault(&lower) {
+            Some(today) if is_command && !is_quoted => {
+                translated.push_str(&part.replacen(command, &today, 1));
+            }
             Some(_) | None => translated.push_str(part),
         }
     }
     translated
 }
 
+fn may_name_nodes(word: &str) -> bool {
+    word.is_empty() || word.ends_with(|last: char| last.is_ascii_digit()) || TARGETS.contains(&word)
+}
+
 /// Today's form of a fault in lower case, if it has an old one.
 fn fault(command: &str) -> Option<String> {
     let (verb, nodes) = command.split_once(' ')?;
-    // After a separator, prose such as `power to the people` is the data of a request.
-    let is_name = |word: &str| word == "and" || word.contains(|c: char| c.is_ascii_digit());
-    let words = nodes.split(' ');
-    if words.filter(|word| !is_name(word)).count() > 1 {
-        return None;
-    }
     match (verb, nodes) {
         ("heal", "all" | "partition" | "bridge" | "ring") => None,
         ("reconnect", "all" | "partition" | "bridge" | "ring") => Some(format!("heal {nodes}")),
@@ -216,7 +242,8 @@ mod tests {
                 "crash s2; power off leader && speed up s3⏎$ reconnect s1, s2",
             ),
             ("power off s1", "power off s1"),
-            ("c1 set /a x; power to the people", "c1 set /a x; power to the people"),
+            ("c1 set /a x; power outage", "c1 set /a x; power outage"),
+            ("heal leader follower", "reconnect leader follower"),
             ("c1 put a \"x; heal s1; y\"", "c1 put a \"x; heal s1; y\""),
         ] {
             assert_eq!(translated("zookeeper", old), new);
