@@ -85,3 +85,20 @@ fn only_a_reader_passes_on_their_moves() {
         assert_eq!(copy.contains("heard by"), has_move, "{copy}");
     }
 }
+
+#[test]
+fn copy_lacks_what_follows_from_an_attempt() {
+    let moves = "intervention = [{ at = '20us', do = 'timeout s1 heard by s2' }]\n";
+    let without_solution: String =
+        CHALLENGE.replace("solution = [", "hints = [").replace("heard by", "to");
+    for file in [
+        format!("expect = 'violates Election Safety'\n{CHALLENGE}{moves}"),
+        format!("{CHALLENGE}{moves}[with]\nsystem = 'raft'\n{moves}"),
+        format!(
+            "deck = 1\n[[slide]]\n[slide.run]\n{without_solution}{moves}moment = {{ at = '1us', nth = 1, digest = '0000' }}"
+        ),
+    ] {
+        let copy = synod(&["show", "-", "--audience"], &file).assert_status(0).stdout;
+        assert!(!copy.contains("heard by") && !copy.contains("violates"), "{copy}");
+    }
+}

@@ -5,7 +5,7 @@
 use std::ops::Deref;
 
 use run_format::deck::{self, Content, Deck, Slide};
-use run_format::{Action, Intervention, SavedRun, pair};
+use run_format::{Action, Expect, Intervention, SavedRun, pair};
 
 use crate::decks;
 
@@ -81,7 +81,18 @@ impl Shareable for RunPair {
 
     fn remove_private(&mut self) {
         let (first, second) = self;
-        std::iter::once(first).chain(second).for_each(remove_solutions_and_moves);
+        // Only its author has the solution, and their attempt would give it away. The other run of a
+        // comparison mirrors that attempt.
+        let authored = std::iter::once(&*first).chain(&*second).filter(|run| run.has_solution());
+        let attempt_us = authored.filter_map(start_of_attempt_us).min();
+        for run in std::iter::once(first).chain(second) {
+            if let Some(attempt_us) = attempt_us {
+                remove_attempt(run, attempt_us);
+            } else if let Some(hidden) = first_hidden_move(run) {
+                truncate(run, hidden);
+            }
+            *run = run.without_solutions();
+        }
     }
 }
 
@@ -96,38 +107,37 @@ impl Shareable for Deck {
 
     fn remove_private(&mut self) {
         // A built-in deck stays whole, so that its link is its name.
-        if !self.is_private() {
+        if decks::name(self).is_some() {
             return;
         }
         for slide in &mut self.slides {
             slide.notes.clear();
-            slide.own_runs_mut().for_each(remove_solutions_and_moves);
+            if let Content::Run(runs) = &mut slide.content {
+                runs.remove_private();
+            }
         }
     }
 }
 
-fn remove_solutions_and_moves(run: &mut SavedRun) {
-    // Only its author has the solution, and their attempt would give it away.
-    if run.has_solution()
-        && let Some(first) = start_of_attempt(run)
-    {
-        truncate(run, first);
-        run.position = None;
-    } else if let Some(first) = first_hidden_move(run) {
-        truncate(run, first);
-    }
-    *run = run.without_solutions();
-}
-
-/// The index of the first intervention that is an attempt at a task.
-fn start_of_attempt(run: &SavedRun) -> Option<usize> {
+/// The time of the first intervention that is an attempt at a task.
+fn start_of_attempt_us(run: &SavedRun) -> Option<u64> {
     let task = run.script.iter().position(Action::is_task)?;
     // A task that waits for a condition comes no earlier than the timed actions above it.
     let set_us = run.script[..=task].iter().filter_map(Action::at_us).max().unwrap_or(0);
-    let first = run.interventions.iter().position(|made| set_us <= made.at_us)?;
+    let first = run.interventions.iter().find(|made| set_us <= made.at_us)?;
     // A script that was suspended before has not set its task.
     let is_left = run.suspension.as_ref().is_some_and(|left| left.at_us < set_us);
-    (!is_left).then_some(first)
+    (!is_left).then_some(first.at_us)
+}
+
+/// Removes the interventions from this time on, so that the run opens unplayed.
+fn remove_attempt(run: &mut SavedRun, attempt_us: u64) {
+    run.position = None;
+    if let Some(first) = run.interventions.iter().position(|made| attempt_us <= made.at_us) {
+        truncate(run, first);
+        // The violation was the work of those moves.
+        run.expect.take_if(|expect| matches!(expect, Expect::Violates(_)));
+    }
 }
 
 /// The index of the first intervention after the shared moment, if the reader has a task to solve or

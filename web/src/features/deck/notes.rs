@@ -1,6 +1,7 @@
 //! Keeps the speaker notes and the solutions of a talk in the browser, because its address does not
 //! have them.
 
+use catalog::audience::Shareable;
 use catalog::links::{Link, LinkContent};
 use run_format::deck::link::parameter as link_parameter;
 use run_format::deck::{Content, Deck, Slide};
@@ -80,7 +81,7 @@ fn private_texts(deck: &Deck) -> [(&'static str, String); 3] {
         for run in std::iter::once(&runs.0).chain(&runs.1) {
             let tasks = run.script.iter().filter(|action| action.is_task());
             solutions.extend(tasks.map(|task| task.solution.commands.join("\n")));
-            let has_attempt = run.has_solution() && !run.interventions.is_empty();
+            let has_attempt = runs.is_private() && !run.interventions.is_empty();
             attempts.push(if has_attempt { file::write(run) } else { String::new() });
         }
     }

@@ -324,7 +324,15 @@ impl ShareState {
                 open.slide_id().clone_into(&mut slides[0].id);
                 (slides, deck_link)
             }
-            Some(_) | None => (vec![changed_slide(workspace)], page),
+            Some(_) | None => {
+                let mut slide = changed_slide(workspace);
+                // A slide has no playhead, which decides where a reader's moves end.
+                if self.contents.moves == SharedMoves::NoLater {
+                    let runs = self.bookmark(workspace).shared_runs(self.notes).at_start();
+                    slide.content = Content::Run(Box::new(RunPair::clone(&runs)));
+                }
+                (vec![slide], page)
+            }
         };
         let title = self.heading(workspace).to_owned();
         // The notes of a lesson are public.

@@ -154,6 +154,11 @@ fn reader_shares_no_move_beyond_the_one_on_screen() {
             let received = open(&copied(&mut state));
             assert_eq!(received.pane().run.simulation.interventions().len(), 1, "{source}");
         }
+        let intents = [ShareIntent::Toggle(SharePanel::Slides), ShareIntent::OnlyThisSlide(true)];
+        let Some(Panel::Slides { deck, .. }) = share(page, intents).panel else {
+            panic!("Slides is closed")
+        };
+        assert_eq!(deck.file().matches("[[slide.run.intervention]]").count(), 1, "{source}");
     }
 }
 
