@@ -227,6 +227,10 @@ export async function axe(page, within = "document") {
   }
   const run = async (within) => {
     const context = within === "document" ? document : within;
+    // Halfway through a change of colour, text may have any contrast.
+    for (const animation of document.getAnimations()) {
+      if (animation instanceof window.CSSTransition) animation.finish();
+    }
     // WCAG 2.2 has this rule, but axe leaves it off.
     const rules = { "target-size": { enabled: true } };
     // `preload` would fetch the style sheets again, and the page must make no request after load.

@@ -157,19 +157,16 @@ test("without colour: roles differ in shape, invariants in sign, committed entri
   await page.keyboard.press("F8");
   await page.keyboard.press("Shift+ArrowRight");
   await page.keyboard.press("Shift+ArrowRight");
-  const shapes = await page.evaluate(() => {
-    const forms = {};
-    for (const actor of document.querySelectorAll(".actor:has(.name)")) {
-      const role = actor.querySelector(".role")?.textContent;
+  const forms = (actors) =>
+    actors.map((actor) => {
       const body = actor.querySelector(".body");
-      const corners = body.getAttribute("points")?.trim().split(/\s+/).length ?? 0;
       const dashed = getComputedStyle(body).strokeDasharray !== "none";
-      forms[role] = `${body.tagName} ${corners}${dashed ? " dashed" : ""}`;
-    }
-    return forms;
-  });
-  assert.equal(new Set(Object.values(shapes)).size, Object.keys(shapes).length, JSON.stringify(shapes));
-  assert.ok(Object.keys(shapes).length >= 2);
+      return [body.tagName, dashed && "dashed", actor.querySelector(".crown") && "crown", actor.querySelector(".sign") && "badge"].filter(Boolean).join(" ");
+    });
+  const seen = async () => new Set(await page.locator(".stage .actor").evaluateAll(forms));
+  await eventually.equal(async () => (await seen()).has("circle dashed badge"), true, "a server is down");
+  await seek(2_000_000);
+  await eventually.deepEqual(seen, new Set(["circle", "circle crown", "circle dashed badge", "rect"]));
   const signs = async () => new Set(await inMenu(page, "invariants", () => page.locator(".invariant-sign").allTextContents()));
   await eventually.deepEqual(() => signs(), new Set(["✓"]));
   // An entry that is not committed has a dashed border, whatever its colours.

@@ -50,7 +50,7 @@ test("joint consensus shows both quorums, and one alone commits nothing", async 
     await jumpToPausePoint(page);
     seen.push(await sets(page));
     const { frame } = await api(page).state();
-    const parts = frame.scene.actors.slice(0, 5).map((actor) => actor.caption.split(" · ")[1] ?? "voter");
+    const parts = frame.scene.actors.slice(0, 5).map((actor) => actor.caption.split(" · ").find((part) => !part.startsWith("commit")) ?? "voter");
     explanations.push([await page.textContent(".quorum-about"), ...parts]);
   }
   assert.deepEqual(seen[0], ["Voters: 3 of 3, needs 2 ✓ | s1 yes, s2 yes, s3 yes"]);

@@ -30,10 +30,10 @@ test("the table of ballots shows what each acceptor did, and keeps its height", 
   const height = () => page.evaluate(() => document.querySelector(".grid").getBoundingClientRect().height);
   await api(page).seek(0);
   const before = await height();
-  await eventually.equal(async () => (await rows(page)).filter((row) => row !== "").length, 0);
-  await eventually.equal(() => page.locator(".actor .in-quorum").count(), 0);
+  await eventually.equal(async () => (await rows(page)).filter((row) => /\w/.test(row)).length, 0);
+  await eventually.equal(() => page.locator(".actor.in-quorum .halo").count(), 0);
   await api(page).seek(1000000);
-  await eventually.equal(() => page.locator(".actor .in-quorum").count(), 3);
+  await eventually.equal(() => page.locator(".actor.in-quorum .halo").count(), 3);
   const seen = await rows(page);
   assert.ok(seen.some((row) => row === "1.1 by p1 | x is chosen | accepted x | accepted x | accepted x"), seen.join("\n"));
   await eventually.equal(() => height(), before);
@@ -46,7 +46,7 @@ test("the legend names the roles of Paxos, and a proposer can be told to start a
   await api(page).pause();
   await openTab(page, "legend");
   const legend = await page.textContent(".legend");
-  assert.match(legend, /Proposing/);
+  assert.match(legend, /Preparing.*Proposer, acceptor or learner/);
   assert.doesNotMatch(legend, /Leader|Logs/);
   await api(page).seek(2000000);
   await api(page).inject("p2 prepare");

@@ -126,17 +126,21 @@ test("headlines stay in a row of one height, and Earlier pauses at one", async (
   await page.done();
 });
 
-test("eight entries fit a low window, and a selection shows its state and moves nothing", async () => {
+test("six entries fit a low window, and a selection shows its state and moves nothing", async () => {
   const page = await open({ size: LOW });
   await api(page).pause();
   await api(page).seek(300_000);
-  await eventually.equal(() => page.locator(".next-mark[title]:visible").count(), 4);
-  assert.equal(await page.locator(".log-index").count(), 8);
+  await eventually.equal(() => page.locator(".log-index").count(), 6);
+  assert.equal(await page.locator(".next-mark[title]:visible").count(), 0);
   const boxes = () => Promise.all([".stage-room", ".log-table"].map((part) => page.locator(part).boundingBox()));
   const before = await boxes();
   await page.click(handle("s2"));
   await page.waitForSelector(".selection-card >> text=votedFor");
   assert.deepEqual(await boxes(), before);
+  await page.click(".actor:has(.crown) .body");
+  await eventually.equal(() => page.locator(".next-mark[title]:visible").count(), 4, "a selected leader shows its nextIndex");
+  assert.deepEqual(await boxes(), before);
+  await page.click(handle("s2"));
   await page.click("#split-vote");
   await reads(page, "are forced to time out");
   await page.click("#do-menu");
@@ -164,7 +168,7 @@ test("Figure 7 goes from the dialog to a link, and fits whole", async () => {
   await page.reload();
   await isReady(page);
   assert.equal((await api(page).state()).at_us, 0);
-  await eventually.equal(() => page.locator(".logs .cell.is-open").count(), 64);
+  await eventually.equal(() => page.locator(".logs .cell.is-given").count(), 64);
   assert.equal(await page.locator(".log-index").nth(12).textContent(), "13");
   const overflow = (logs) => [logs.scrollWidth - logs.clientWidth, logs.scrollHeight - logs.clientHeight];
   assert.deepEqual(await page.$eval(".logs", overflow), [0, 0]);

@@ -6,6 +6,7 @@ import { openTab } from "../lib/controls.mjs";
 import { handle, node, openScenario, shown } from "../lib/nodes.mjs";
 import { arrive } from "../lib/scenarios.mjs";
 import { SIZES, api, axe, start, variants } from "../lib/synod.mjs";
+import { illegibleTexts } from "../lib/legibility.mjs";
 import { eventually } from "../lib/wait.mjs";
 
 let synod;
@@ -20,11 +21,11 @@ const texts = (page, selector) => () => page.locator(selector).allTextContents()
 test("a paused holder leads to two holders and a stale write, also from a link, and rewinds", async () => {
   const page = await opened("paused-holder", 12_200_000);
   await page.click("#do-details");
-  await eventually.deepEqual(texts(page, ".tier-title"), ["REDIS", "CLIENTS", "STORAGE"]);
+  await eventually.deepEqual(texts(page, ".tier-title"), ["Redis", "Clients", "Storage"]);
   await eventually.equal(() => page.locator(".link").count(), 4, "only nodes that talk have a wire");
   await eventually.match(shown(page, "s1"), /lock = c2/);
   await eventually.match(shown(page, "c1"), /thinks it holds the lock.*paused/);
-  await eventually.deepEqual(texts(page, ".actor .alert-tag"), ["✕ two holders", "✕ two holders"]);
+  await eventually.deepEqual(texts(page, ".actor .alert-tag + .label"), ["✕ two holders", "✕ two holders"]);
   await eventually.match(() => page.textContent(".violation"), /^Expected violation.*Mutual Exclusion.*pause/);
   const [report, picture] = await Promise.all([".violation", ".cluster"].map((it) => page.locator(it).boundingBox()));
   assert.ok(report.y + report.height <= picture.y, "the report does not cover the picture");
@@ -35,7 +36,7 @@ test("a paused holder leads to two holders and a stale write, also from a link, 
   assert.equal(await api(reader).digest(), await api(page).digest());
   await api(reader).seek(500_000);
   await eventually.match(shown(reader, "s1"), /lock = c1/);
-  await eventually.deepEqual(texts(reader, ".actor .alert-tag"), []);
+  await eventually.deepEqual(texts(reader, ".actor .alert-tag + .label"), []);
   await openTab(reader, "events");
   await reader.click("#invariants-button");
   await reader.click(".invariant .assumptions summary >> nth=0");
@@ -64,7 +65,7 @@ test("the TTL bar drains with simulated time, also between events", async () => 
 test("two clicks or taps pause a client, and two more make a clock jump", async () => {
   for (const [press, options] of [["click", {}], ["tap", { size: SIZES.phone, touch: true }]]) {
     const page = await opened("redlock-clock-jump", 500_000, options);
-    await eventually.match(shown(page, "c1"), /[3-5] of 5,? needs 3.*\d\.\d s/);
+    await eventually.match(shown(page, "c1"), /[3-5] locks.*\d\.\d s/);
     await page[press](`${handle("c1")} .body`);
     await page[press]("#verb-pause-node");
     await eventually.match(shown(page, "c1"), /paused/);
@@ -122,16 +123,11 @@ test("the console prints what redis-cli prints, and a bad command leaves the run
   await page.done();
 });
 
-test("every text stays inside its tile, and the stage passes axe", async () => {
-  const spilled = (all) =>
-    all.filter((text) => {
-      const [inner, outer] = [text.getBBox(), text.closest(".actor").querySelector(".tile").getBBox()];
-      return inner.x < outer.x || outer.x + outer.width < inner.x + inner.width;
-    }).map((text) => text.textContent);
+test("no text of a failover is cut off or overprinted, and the stage passes axe", async () => {
   for (const [theme, size] of variants()) {
     const page = await opened("failover-loses-lock", 9_000_000, { theme, size: SIZES[size] });
-    await eventually.equal(() => page.locator(".tile").count(), 9);
-    await eventually.deepEqual(() => page.locator(".actor text").evaluateAll(spilled), [], `${theme} ${size}`);
+    await eventually.equal(() => page.locator(".actor .body").count(), 9);
+    await eventually.deepEqual(() => illegibleTexts(page, 0), [], `${theme} ${size}`);
     assert.deepEqual(await axe(page, ".stage"), []);
     await page.done();
   }

@@ -15,11 +15,11 @@ before(async () => {
 after(() => synod.stop());
 
 const opened = (name, atUs, options) => openScenario(synod, "registry", name, atUs, options);
-const stale = (page, name) => () => node(page, name).locator(".state-chip.is-filled.tone-bad").allTextContents();
+const stale = (page, name) => () => node(page, name).locator(".chip.is-bad + .label").allTextContents();
 
 test("a crash leaves stale entries until each view catches up, also from a link, and rewinds", async () => {
   const page = await opened("stale-cache", 30_000_000);
-  await eventually.deepEqual(() => page.locator(".tier-title").allTextContents(), ["CALLERS", "REGISTRY", "INSTANCES"]);
+  await eventually.deepEqual(() => page.locator(".tier-title").allTextContents(), ["Callers", "Registry", "Instances"]);
   await eventually.match(shown(page, "i3"), /crashed/);
   await eventually.deepEqual(stale(page, "r1"), ["i3"]);
   await eventually.equal(() => page.locator(".link.is-failures").count(), 2);

@@ -41,14 +41,14 @@ test("the leader crashes, exactly one watch fires, and its successor leads", asy
   await eventually.equal(() => page.locator(".tree-watch.has-fired").count(), 1, "one arrow turns round");
   await eventually.deepEqual(texts(page, ".tree-node.is-gone text"), ["n-0", "deleted"]);
   await eventually.match(() => page.locator(".tree-node.is-gone title").textContent(), /^\/election\/c1\S+-n-0000000000/);
-  await eventually.deepEqual(roles(page), ["Crashed", "Notified", "Waiting", "Waiting", "Waiting"]);
+  await eventually.deepEqual(roles(page), ["crashed", "Notified", "Waiting", "Waiting", "Waiting"]);
   await api(page).seek(LED_US);
   const lines = await reading(page);
   assert.ok(lines.some((line) => /^Znode tree on s3 .*: c2 acts as leader of \/election; 3 wait\.$/.test(line)), lines.join("\n"));
   assert.ok(lines.includes("watch notifications: 1"));
   assert.ok(!lines.some((line) => line.endsWith("has fired")));
-  await eventually.deepEqual(roles(page), ["Crashed", "Leading", "Waiting", "Waiting", "Waiting"]);
-  await eventually.deepEqual(texts(page, ".tree-node.tone-good text"), ["n-1", "lowest"]);
+  await eventually.deepEqual(roles(page), ["crashed", "Leading", "Waiting", "Waiting", "Waiting"]);
+  await eventually.deepEqual(texts(page, '.tree-node:has-text("lowest") text'), ["n-1", "lowest"]);
   await page.done();
 });
 
@@ -70,10 +70,10 @@ test("one click makes the leader resign, one key adds it again, and its menu iso
   const page = await election(LED_US);
   await page.getByRole("button", { name: "Resign c2" }).click();
   await api(page).seek(LED_US + 3e5);
-  await eventually.deepEqual(roles(page), ["Crashed", "Released", "Leading", "Waiting", "Waiting"]);
+  await eventually.deepEqual(roles(page), ["crashed", "Released", "Leading", "Waiting", "Waiting"]);
   await page.getByRole("button", { name: "Add candidate c2" }).press("Enter");
   await api(page).seek(LED_US + 6e5);
-  await eventually.deepEqual(roles(page), ["Crashed", "Waiting", "Leading", "Waiting", "Waiting"]);
+  await eventually.deepEqual(roles(page), ["crashed", "Waiting", "Leading", "Waiting", "Waiting"]);
   await eventually.deepEqual(fromLeft(page, ".actor.is-client .name"), ["c1", "c3", "c4", "c5", "c2"]);
   await page.click('.handle[aria-label^="c2,"] .body', { button: "right" });
   await page.getByRole("dialog").getByText("Isolate c2").click();

@@ -28,14 +28,17 @@ async function centreOf(locator) {
 
 test("a double click on a label selects its node, and one on Crash only crashes it", async () => {
   const page = await open();
-  const label = await centreOf(node(page, "s5").locator(".role"));
+  // Only the leader has a label.
+  await api(page).pause();
+  await api(page).seek(1_000_000);
+  const label = await centreOf(node(page, "s1").locator(".role"));
   await page.mouse.move(...label);
   assert.equal(await cursor(page), "pointer");
   assert.ok(await page.getAttribute("#hover", "d"));
   await page.mouse.dblclick(...label);
-  assert.ok(await isSelected(page, "s5"));
+  assert.ok(await isSelected(page, "s1"));
   await page.dblclick("#verb-crash");
-  assert.deepEqual(await faults(page), ["s5 is down"]);
+  assert.deepEqual(await faults(page), ["s1 is down"]);
 
   await page.focus("#verb-crash");
   await page.keyboard.down("Enter");
@@ -43,7 +46,7 @@ test("a double click on a label selects its node, and one on Crash only crashes 
   await page.keyboard.up("Enter");
   assert.deepEqual(await faults(page), [], "a held key presses once");
   await page.mouse.click(20, 300);
-  assert.ok(!(await isSelected(page, "s5")));
+  assert.ok(!(await isSelected(page, "s1")));
   await page.dispatchEvent(handle("s2"), "click");
   await eventually.ok(() => isSelected(page, "s2"), "a screen reader clicks without a press");
   await page.done();

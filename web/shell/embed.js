@@ -15,7 +15,7 @@
     div::before { content: ""; display: block; height: max(520px, 62.5cqw); }
     @container (max-width: 559px) { div::before { height: 600px; } }
     button, iframe { position: absolute; inset: 0; box-sizing: border-box; width: 100%; height: 100%; padding: 0;
-      overflow: hidden; border: 1px solid #85898f; border-radius: 12px; background: #fbfaf6; }
+      overflow: hidden; border: 1px solid #85898f; border-radius: 12px; background: #f8f8f5; }
     button { color: #1b1f27; font: 600 24px system-ui, sans-serif; cursor: pointer; }
     @media (prefers-color-scheme: dark) { button, iframe { background: #101319; color: #e9ecf2; } }
     button:focus-visible { outline-offset: -3px; }

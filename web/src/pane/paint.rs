@@ -1,5 +1,6 @@
 //! Paints what moves on a stage in every frame: messages, their halos, timers and gauges.
 
+use render::cast::Trails;
 use render::layout::tree::TreeLayout;
 use render::shapes;
 use scene::{Delivery, Subject};
@@ -29,15 +30,8 @@ pub(crate) fn paint_messages(pane: &mut Pane, at_us: u64, motion: Motion) {
         Some(Selection::Actor(_) | Selection::Link(..)) | None => None,
     };
     if let Some(canvas) = canvas {
-        let has_trails = motion == Motion::Reduced;
-        canvas.paint(&CanvasFrame {
-            layout,
-            packets: &scene.packets,
-            spotlight: &scene.spotlight,
-            traffic,
-            selected,
-            has_trails,
-        });
+        let trails = if motion == Motion::Reduced { Trails::Whole } else { Trails::Short };
+        canvas.paint(&CanvasFrame { layout, scene, traffic, selected, trails });
     }
 }
 

@@ -6,18 +6,18 @@ mod label;
 mod link;
 mod message;
 mod partition;
+mod pieces;
 mod set;
 mod tile;
 mod tree;
 
 use std::fmt::Display;
 
-pub(crate) use actor::shape_class;
 pub(crate) use message::messages;
+pub(crate) use pieces::pieces;
 use render::layout::Layout;
 use render::shapes::number;
 use scene::ActorId;
-pub(crate) use tile::rounded;
 pub(crate) use tree::{card_gauge_ids, selected_card_id};
 use view_model::{Frame, Selection};
 use yew::{Callback, Html, NodeRef, Properties, classes, function_component, html};
@@ -110,7 +110,6 @@ pub(crate) fn cluster(props: &Picture, intent: &Callback<Intent>) -> Html {
             )}
         >
             { partition::partition(&props.layout.partition) }
-            if let Some(region) = &props.layout.quorum { { tile::shade("quorum-shade", region) } }
             if let Some(layout) = &props.layout.tree { { tree::tree(layout, props, intent) } }
             <g>{ for props.layout.sets.iter().map(set::outline) }</g>
             <g>{ for titles }</g>

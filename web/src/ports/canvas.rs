@@ -2,42 +2,31 @@
 
 use std::f64::consts::{FRAC_PI_2, TAU};
 
+use render::cast::{self, Colour, Form, MessageLook, Paint, Piece, Trails};
 use render::layout::{Layout, Marker, Pill, Traffic};
-use render::shapes::{FAINT_OPACITY, number};
-use render::spotlight::RECEDED_OPACITY;
-use scene::{Packet, PacketKind, Point, Prominence, Rect, Spotlight, Tone, clamp};
+use render::shapes::number;
+use scene::{Prominence, Rect, Scene, clamp};
 use wasm_bindgen::{JsCast, intern};
-use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlElement};
+use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
 use super::{bounds, page, window};
 
 pub(crate) struct CanvasFrame<'a> {
     pub(crate) layout: &'a Layout,
-    pub(crate) packets: &'a [Packet],
-    pub(crate) spotlight: &'a Spotlight,
+    pub(crate) scene: &'a Scene,
     /// The positions and labels of the messages.
     pub(crate) traffic: &'a Traffic,
     /// The index of the selected message.
     pub(crate) selected: Option<usize>,
-    /// Whether the link of each message is coloured, as a substitute for motion.
-    pub(crate) has_trails: bool,
+    pub(crate) trails: Trails,
 }
 
 /// With at least this many messages, each is drawn as a plain square.
 const SIMPLIFY_FROM: usize = 1_500;
 
-/// The colours of the current theme, read from its CSS variables.
+/// The colours of the current theme that have been used, as read from its CSS variables.
 #[derive(Default)]
-struct Palette {
-    terms: [String; Tone::COLOURS],
-    ink: String,
-    on_tone: String,
-    panel: String,
-    soft: String,
-    accent: String,
-    tones: [String; 3],
-    font: String,
-}
+struct Palette(Vec<(Colour, String)>);
 
 /// A canvas with its palette.
 pub(crate) struct Canvas {
@@ -53,7 +42,7 @@ impl Canvas {
     /// Wraps a canvas element. `None` if the browser provides no 2D context.
     pub(crate) fn new(element: HtmlCanvasElement) -> Option<Self> {
         let context = element.get_context("2d").ok()??.dyn_into().ok()?;
-        let palette = Palette::read();
+        let palette = Palette::default();
         Some(Self { element, context, palette, size: (0.0, 0.0), ratio: 1.0, zoom: 1.0 })
     }
 
@@ -64,7 +53,7 @@ impl Canvas {
 
     /// Reloads the colours after a change of theme.
     pub(crate) fn recolour(&mut self) {
-        self.palette = Palette::read();
+        self.palette = Palette::default();
         self.size = (0.0, 0.0);
     }
 
@@ -77,36 +66,48 @@ impl Canvas {
         context.clear_rect(0.0, 0.0, width, height);
         let [xx, xy, yx, yy, x, y] = frame.layout.camera().matrix();
         context.transform(xx, xy, yx, yy, x, y).expect("a valid matrix");
-        let markers = frame.traffic.markers();
-        if markers.len() < SIMPLIFY_FROM {
-            for ends in frame.traffic.pills().iter().filter_map(Pill::leader_line) {
-                self.line(&<[Point; 2]>::from(ends), &self.palette.soft, 1.0);
-            }
-            for cross in frame.traffic.crosses() {
-                self.cross(cross.at, cross.arm, cross.stroke_width());
-            }
-            let is_subject = |marker: &&Marker| {
-                frame.spotlight.of_packet(&frame.packets[marker.packet]) == Prominence::Highlighted
-            };
-            let others = markers.iter().filter(|it| !is_subject(it));
-            others.chain(markers.iter().filter(is_subject)).for_each(|it| self.dot(it, frame));
-            frame.traffic.pills().iter().for_each(|pill| self.pill(pill, frame));
+        if frame.traffic.markers().len() < SIMPLIFY_FROM {
+            self.paint_messages(frame);
         } else {
             self.paint_simplified(frame);
         }
-        context.set_global_alpha(1.0);
+    }
+
+    fn paint_messages(&mut self, frame: &CanvasFrame<'_>) {
+        let CanvasFrame { layout, scene, traffic, selected, trails } = *frame;
+        let is_subject = |marker: &&Marker| {
+            scene.spotlight.of_packet(&scene.packets[marker.packet]) == Prominence::Highlighted
+        };
+        let markers = traffic.markers().iter();
+        let markers =
+            markers.clone().filter(|it| !is_subject(it)).chain(markers.filter(is_subject));
+        let dots = markers.flat_map(|marker| cast::dot(scene, layout, marker, trails));
+        let pills = traffic.pills().iter().flat_map(|pill| cast::pill(scene, layout, pill));
+        let ring =
+            selected.and_then(|it| render::spotlight::message_halo(traffic, it)).map(|area| {
+                Piece::new("chosen", Form::Box(area.inflated(-1.0), f64::MAX))
+                    .stroked(Colour::Accent, 3.0)
+            });
+        for piece in cast::crosses_and_pointers(traffic).chain(dots).chain(pills).chain(ring) {
+            self.piece(&piece);
+        }
     }
 
     /// Draws plain squares, batched by colour, when there are too many messages to read.
-    fn paint_simplified(&self, frame: &CanvasFrame<'_>) {
-        let Palette { terms, tones, soft, .. } = &self.palette;
-        for colour in terms.iter().chain(tones).chain([soft]) {
-            self.context.set_fill_style_str(colour);
-            let has_colour = |marker: &&Marker| {
-                std::ptr::eq(self.palette.tone(frame.packets[marker.packet].tone), colour.as_str())
-            };
-            for marker in frame.traffic.markers().iter().filter(has_colour) {
-                let area = Rect::square(marker.pose.point, marker.radius);
+    fn paint_simplified(&mut self, CanvasFrame { layout, scene, traffic, .. }: &CanvasFrame<'_>) {
+        let mut batches: Vec<(Colour, Vec<Rect>)> = Vec::new();
+        for marker in traffic.markers() {
+            let colour = MessageLook::of(&scene.packets[marker.packet], scene, layout).colour;
+            let area = Rect::square(marker.pose.point, marker.radius);
+            match batches.iter_mut().find(|(other, _)| *other == colour) {
+                Some((_, areas)) => areas.push(area),
+                None => batches.push((colour, vec![area])),
+            }
+        }
+        self.context.set_global_alpha(1.0);
+        for (colour, areas) in batches {
+            self.context.set_fill_style_str(self.palette.get(colour));
+            for area in areas {
                 self.context.fill_rect(area.x, area.y, area.width, area.height);
             }
         }
@@ -127,98 +128,52 @@ impl Canvas {
         self.element.set_height((size.1 * ratio).max(1.0) as u32);
         // Resizing resets these. Setting a font recalculates all styles, so it is done only here.
         let font_size = number(Pill::FACE.size());
-        self.context.set_font(&format!("500 {font_size}px {}", self.palette.font));
+        self.context.set_font(&format!(
+            "{} {font_size}px {}",
+            Pill::FACE.weight(),
+            css_variable("--sans")
+        ));
         self.context.set_text_align("center");
         self.context.set_line_cap("round");
+        self.context.set_line_join("round");
     }
 
-    fn dot(&self, marker: &Marker, frame: &CanvasFrame<'_>) {
-        let (Marker { pose, radius, .. }, packet) = (*marker, &frame.packets[marker.packet]);
-        let opacity = pose.opacity * if packet.tag.is_empty() { FAINT_OPACITY } else { 1.0 };
-        let is_receded = frame.spotlight.of_packet(packet) == Prominence::Receded;
-        let opacity = opacity * if is_receded { RECEDED_OPACITY } else { 1.0 };
-        if packet.delivery.is_moving() {
-            let colour = self.palette.tone(packet.tone);
-            self.context.set_global_alpha(0.5 * opacity);
-            let trail = frame.has_trails.then(|| frame.layout.packet_route(packet));
-            match trail.flatten() {
-                Some(route) => self.line(route.points(), colour, radius * 0.5),
-                None => self.line(&[pose.tail, pose.point], colour, radius * 0.6),
+    /// Paints a piece of a message. Those have plain colours, no icons, and boxes with round ends.
+    fn piece(&mut self, piece: &Piece) {
+        let context = &self.context;
+        context.set_global_alpha(piece.opacity);
+        if let Paint::Solid(colour) = piece.fill {
+            context.set_fill_style_str(self.palette.get(colour));
+        }
+        match &piece.form {
+            Form::Circle(centre, radius) => self.capsule(Rect::square(*centre, *radius)),
+            Form::Box(area, _) => self.capsule(*area),
+            Form::Line(points) | Form::Polygon(points) => {
+                context.begin_path();
+                points.iter().for_each(|at| context.line_to(at.x, at.y));
             }
+            Form::Text(text) => {
+                // Scaling the text spares us a change of the font, which recalculates all styles.
+                let scale = text.size / Pill::FACE.size();
+                context.save();
+                context.scale(scale, scale).expect("scaling cannot fail");
+                let (x, y) = (text.at.x / scale, text.at.y / scale);
+                context.fill_text(&text.content, x, y).expect("drawing text cannot fail");
+                return context.restore();
+            }
+            Form::Icon(..) => return,
         }
-        self.context.set_global_alpha(opacity);
-        self.body(Rect::square(pose.point, radius), marker, frame);
-        if packet.kind == PacketKind::Refused {
-            self.cross(pose.point, radius * 0.42, 1.6);
-        }
-    }
-
-    fn cross(&self, at: Point, arm: f64, width: f64) {
-        self.context.begin_path();
-        for down in [arm, -arm] {
-            self.context.move_to(at.x - arm, at.y - down);
-            self.context.line_to(at.x + arm, at.y + down);
-        }
-        self.stroke(self.palette.bad(), width);
-    }
-
-    fn pill(&self, pill: &Pill, frame: &CanvasFrame<'_>) {
-        let (context, palette) = (&self.context, &self.palette);
-        let packet = &frame.packets[pill.marker.packet];
-        context.set_global_alpha(1.0);
-        let is_receded = frame.spotlight.of_packet(packet) == Prominence::Receded
-            && frame.selected != Some(pill.marker.packet);
-        if is_receded {
-            self.capsule(pill.area);
-            context.set_fill_style_str(&palette.panel);
+        if piece.fill != Paint::None {
             context.fill();
-            self.stroke(&palette.soft, 0.3);
-        } else {
-            self.body(pill.area, &pill.marker, frame);
         }
-        context.set_fill_style_str(match (packet.kind, packet.tone) {
-            _ if is_receded => &palette.soft,
-            (PacketKind::Granted, _) => &palette.ink,
-            (PacketKind::Refused, _) => palette.bad(),
-            (PacketKind::Request, Tone::Term(_) | Tone::Value(_)) => &palette.on_tone,
-            (PacketKind::Request, _) => &palette.panel,
-        });
-        let at = pill.baseline();
-        // Scaling the text spares us a change of the font, which recalculates all styles.
-        context.save();
-        context.scale(pill.scale, pill.scale).expect("scaling cannot fail");
-        context
-            .fill_text(&pill.text, at.x / pill.scale, at.y / pill.scale)
-            .expect("drawing text cannot fail");
-        context.restore();
-        self.path(&pill.arrow());
-        context.fill();
-    }
-
-    /// Draws a dot or a pill. A request is filled, a reply hollow, and a refusal red.
-    fn body(&self, area: Rect, marker: &Marker, frame: &CanvasFrame<'_>) {
-        let (context, palette) = (&self.context, &self.palette);
-        let packet = &frame.packets[marker.packet];
-        if frame.selected == Some(marker.packet) {
-            self.capsule(area.inflated(4.0));
-            self.stroke(&palette.accent, 3.0);
-        }
-        if !packet.delivery.is_moving() {
-            context.set_line_dash(&js_sys::Array::of1(&3.0.into())).expect("a valid dash pattern");
-            self.capsule(area.inflated(3.0));
-            self.stroke(&palette.soft, 1.2);
-            context.set_line_dash(&js_sys::Array::new()).expect("a valid dash pattern");
-        }
-        let colour = palette.tone(packet.tone);
-        let (fill, edge, width) = match packet.kind {
-            PacketKind::Request => (colour, &*palette.ink, 1.0),
-            PacketKind::Granted => (&*palette.panel, colour, marker.radius * 0.38),
-            PacketKind::Refused => (&*palette.panel, palette.bad(), 1.6),
-        };
-        self.capsule(area);
-        context.set_fill_style_str(fill);
-        context.fill();
-        self.stroke(edge, width);
+        let Paint::Solid(colour) = piece.stroke else { return };
+        context.set_stroke_style_str(self.palette.get(colour));
+        context.set_line_width(piece.width);
+        let Some([dash, gap]) = piece.dashes else { return context.stroke() };
+        let dashes = js_sys::Array::of2(&dash.into(), &gap.into());
+        context.set_line_dash(&dashes).expect("a valid dash pattern");
+        context.stroke();
+        context.set_line_dash(&js_sys::Array::new()).expect("a valid dash pattern");
     }
 
     /// Begins the path of a box with rounded ends. A square becomes a circle.
@@ -235,58 +190,22 @@ impl Canvas {
             self.context.close_path();
         }
     }
-
-    fn path(&self, points: &[Point]) {
-        self.context.begin_path();
-        points.iter().for_each(|at| self.context.line_to(at.x, at.y));
-    }
-
-    fn line(&self, points: &[Point], colour: &str, width: f64) {
-        self.path(points);
-        self.stroke(colour, width);
-    }
-
-    fn stroke(&self, colour: &str, width: f64) {
-        self.context.set_stroke_style_str(colour);
-        self.context.set_line_width(width);
-        self.context.stroke();
-    }
 }
 
 impl Palette {
-    fn read() -> Self {
-        let style = page()
-            .document_element()
-            .and_then(|root| root.dyn_into::<HtmlElement>().ok())
-            .and_then(|root| window().get_computed_style(&root).ok().flatten());
-        let css_variable = |name: &str| {
-            let value = style.as_ref().and_then(|style| style.get_property_value(name).ok());
-            // Interned strings reach the browser without being decoded for each message.
-            value.map_or_default(|value| intern(value.trim()).to_owned())
-        };
-        Self {
-            terms: std::array::from_fn(|index| css_variable(&format!("--t{}", index + 1))),
-            ink: css_variable("--ink"),
-            on_tone: css_variable("--on-tone"),
-            panel: css_variable("--panel"),
-            soft: css_variable("--soft"),
-            accent: css_variable("--accent"),
-            tones: ["--good", "--warn", "--bad"].map(css_variable),
-            font: css_variable("--sans"),
-        }
+    fn get(&mut self, colour: Colour) -> &str {
+        let index = self.0.iter().position(|(known, _)| *known == colour).unwrap_or_else(|| {
+            self.0.push((colour, css_variable(&colour.token())));
+            self.0.len() - 1
+        });
+        &self.0[index].1
     }
+}
 
-    fn bad(&self) -> &str {
-        self.tone(Tone::Bad)
-    }
-
-    fn tone(&self, tone: Tone) -> &str {
-        match tone {
-            Tone::Term(_) | Tone::Value(_) => &self.terms[tone.colour().unwrap_or(0)],
-            Tone::Plain => &self.soft,
-            Tone::Good => &self.tones[0],
-            Tone::Warning => &self.tones[1],
-            Tone::Bad => &self.tones[2],
-        }
-    }
+fn css_variable(name: &str) -> String {
+    let root = page().document_element();
+    let style = root.and_then(|root| window().get_computed_style(&root).ok().flatten());
+    let value = style.and_then(|style| style.get_property_value(name).ok());
+    // Interned strings reach the browser without being decoded for each message.
+    value.map_or_default(|value| intern(value.trim()).to_owned())
 }

@@ -1,13 +1,18 @@
 //! Direct DOM updates for the parts that change in every frame: timer arcs, bars, the clock and the
 //! playhead. Each sets one attribute or text, bypassing the virtual DOM, which leaves it empty.
 
+use render::cast::{Paint, timer_colour};
 use scene::{Point, Rect, clamp};
 
 use super::page;
 
 /// Sets the remaining fraction of a timer arc, from 0 to 1.
 pub(crate) fn arc(id: &str, remaining: f64) {
-    set(id, "stroke-dasharray", &arc_dashes(remaining));
+    let Some(element) = page().get_element_by_id(id) else { return };
+    let colour = Paint::from(timer_colour(remaining)).css();
+    for (name, value) in [("stroke-dasharray", arc_dashes(remaining)), ("stroke", colour)] {
+        element.set_attribute(name, &value).expect("the attribute's name is valid");
+    }
 }
 
 /// The `stroke-dasharray` for this fraction of a circle whose path length is 100.

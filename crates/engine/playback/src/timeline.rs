@@ -7,6 +7,7 @@
 //! Invariant: the playhead's run is the state after as many steps of the history as it has made.
 
 mod branches;
+pub(crate) mod commits;
 mod console_log;
 mod digests;
 pub(crate) mod discards;

@@ -37,7 +37,7 @@ pub struct Playground {
     pub examples: &'static [&'static str],
     /// The command with which a client becomes a candidate, if clients can hold an election.
     pub join: Option<&'static str>,
-    /// Whether its logs show nextIndex and matchIndex.
+    /// Whether its logs show the nextIndex and matchIndex of a leader that is selected.
     pub shows_next_index: bool,
     /// The labels of the inspector's facts that a selected server shows below the logs.
     pub key_facts: &'static [&'static str],

@@ -1,6 +1,6 @@
 //! The constants of a system. A text "with its source" cites a paper or a manual.
 
-use scene::Shape;
+use scene::Standing;
 use view_model::{Counter, LaneTerms};
 
 use crate::whiteboard::Whiteboard;
@@ -62,8 +62,8 @@ pub struct Texts {
     pub epoch_name: &'static str,
     /// Its names for a leader and a request.
     pub lane_terms: LaneTerms,
-    /// The roles of servers by their outline, for the legend: [`Self::LEADER_ROLES`], or others.
-    pub roles: &'static [(Shape, &'static str)],
+    /// The names for the standings of servers: [`Self::LEADER_ROLES`], or others.
+    pub roles: &'static [(Standing, &'static str)],
     /// The effect of a wrong wall clock, in a sentence with its source.
     pub wall_clock: &'static str,
     /// Whether a clock jump can violate an invariant. Then it is among the main actions on a node.
@@ -124,6 +124,9 @@ impl Texts {
     pub const STABLE_STORAGE: &'static str = "No server rejoins after losing its disk";
 
     /// The roles in a system with a leader.
-    pub const LEADER_ROLES: &'static [(Shape, &'static str)] =
-        &[(Shape::Hexagon, "Leader"), (Shape::Circle, "Follower"), (Shape::Diamond, "Candidate")];
+    pub const LEADER_ROLES: &'static [(Standing, &'static str)] = &[
+        (Standing::Leader, "Leader"),
+        (Standing::Ordinary, "Follower"),
+        (Standing::Candidate, "Candidate"),
+    ];
 }

@@ -1,10 +1,10 @@
-//! The typed status of a node. Shapes, colours, metrics and role aliases are derived from it, never
+//! The typed status of a node. Crowns, colours, metrics and role aliases are derived from it, never
 //! the reverse.
 
 use std::fmt;
 
 use protocol::{NodeSet, majority};
-use scene::{Shape, Tone};
+use scene::{Standing, Tone};
 
 /// The state of a node in terms that all systems share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -94,14 +94,12 @@ impl Status {
         })
     }
 
-    /// The shape in which its node is drawn by default.
-    pub const fn shape(&self) -> Shape {
+    /// The standing that its node believes it has.
+    pub const fn standing(&self) -> Standing {
         match self.role {
-            _ if self.is_byzantine => Shape::Spiked,
-            Role::Leader | Role::LeaderElect => Shape::Hexagon,
-            Role::Candidate => Shape::Diamond,
-            Role::Follower | Role::Other | Role::Down => Shape::Circle,
-            Role::Client => Shape::Card,
+            Role::Leader | Role::LeaderElect => Standing::Leader,
+            Role::Candidate => Standing::Candidate,
+            Role::Follower | Role::Other | Role::Down | Role::Client => Standing::Ordinary,
         }
     }
 

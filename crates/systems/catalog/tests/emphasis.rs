@@ -5,7 +5,7 @@ use render::layout::{Marker, Traffic, arrange, tree};
 use render::svg::{Theme, paint_table_alone};
 use render::table_alone::Fit;
 use run_format::{Detail, SavedRun, file};
-use scene::{Delivery, LogVerdict, Scene, StateLine, Tone};
+use scene::{Delivery, LogVerdict, Scene, Standing, StateLine, Tone};
 use synod_catalog::decks::Runs;
 use synod_catalog::decks::stops::Walk;
 
@@ -141,16 +141,56 @@ fn cross_of_a_lost_request_is_on_its_own_link() {
     assert_eq!(scene.packets[nearest.unwrap().packet].delivery, Delivery::Lost);
 }
 
+/// The standing of each server, and the entries that are committed without their server knowing.
+fn truth(sim: &mut Sim) -> (Vec<Standing>, Vec<(u8, u64)>) {
+    let scene = sim.frame().scene;
+    (scene.actors.iter().map(|actor| actor.standing).collect(), scene.unknown_commits)
+}
+
+/// s1 commits its no-op with s2, and is cut off before it can tell anybody.
+const CUT_OFF: &str = r#"
+system = "raft"
+fsync = "constant 1ms"
+network = { delay = "constant 10ms" }
+config = { servers = 3, clients = 0 }
+action = [
+    { at = "1ms", do = "timeout s1 election" },
+    { at = "2ms", do = "cut s1 s3" },
+    { at = "47ms", do = "isolate s1" },
+    { at = "48ms", say = "s1 has committed.", pause = true },
+]
+"#;
+
 #[test]
-fn countdown_in_the_spotlight_grows() {
-    let largest = |scene: &Scene| {
-        let cards = tree::arrange(scene, 948.0, 400.0).tree.unwrap().cards;
-        cards.iter().filter_map(|card| Some(card.gauge.as_ref()?.size)).fold(0.0, f64::max)
-    };
-    let mut scene = slide_stop("outages", "leases", 3);
-    let enlarged = largest(&scene);
-    scene.spotlight = scene::Spotlight::default();
-    assert!(1.25 * largest(&scene) < enlarged, "{enlarged}");
+fn entry_stays_committed_when_the_only_server_that_knew_has_crashed() {
+    let mut sim = Sim::open(&file::read(CUT_OFF).unwrap());
+    sim.run_for(40_000);
+    assert_eq!(truth(&mut sim).1, [], "s2 has the entry, which s1 has yet to count");
+    sim.seek(Seek::NextStop);
+    assert_eq!(truth(&mut sim).1, [(1, 1)]);
+    sim.intervene("crash s1");
+    assert_eq!(truth(&mut sim).1, [(0, 1), (1, 1)]);
+}
+
+#[test]
+fn crown_is_hollow_once_a_later_term_has_a_leader() {
+    let mut sim = Sim::open(&file::read(CUT_OFF).unwrap());
+    sim.seek(Seek::NextStop);
+    assert_eq!(truth(&mut sim).0[0], Standing::Leader);
+    sim.run_for(2_000_000);
+    let standings = truth(&mut sim).0;
+    assert!(standings[0] == Standing::Deposed && standings.contains(&Standing::Leader));
+}
+
+#[test]
+fn open_question_shows_only_what_the_servers_believe() {
+    let asks = r#"{ at = "48ms", ask = "Is it committed?" }, { at = "2s", ask = "Who leads?" },"#;
+    let told = r#"{ at = "48ms", say = "s1 has committed.", pause = true },"#;
+    let mut sim = Sim::open(&file::read(&CUT_OFF.replace(told, asks)).unwrap());
+    sim.seek(Seek::NextStop);
+    assert_eq!(truth(&mut sim).1, []);
+    sim.seek(Seek::NextStop);
+    assert_eq!(truth(&mut sim).0[0], Standing::Leader);
 }
 
 #[test]

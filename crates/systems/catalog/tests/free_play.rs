@@ -5,7 +5,7 @@ mod status;
 
 use playback::{Meaning, Seek};
 use render::layout::tree::{LineKind, TreeLayout, TreeText};
-use render::layout::{Body, Layout, arrange, tree};
+use render::layout::{Layout, arrange, tree};
 use run_format::SavedRun;
 use scene::{Rect, Scene};
 use synod_catalog::playground::{self, Chaos};
@@ -147,9 +147,8 @@ fn boxes(scene: &Scene, layout: &Layout, tree: &TreeLayout) -> Vec<(String, Rect
         boxes.extend(card.texts.iter().skip(1).map(label));
     }
     for node in &layout.placements {
-        let Body::Node { radius } = node.body else { continue };
         // The square inside a circle: the corners of two servers may overlap.
-        let body = Rect::square(node.centre, radius * 0.72);
+        let body = Rect::square(node.centre, node.radius * 0.72);
         boxes.push((scene.actor_name(node.id).to_owned(), body));
         boxes.extend(node.label.lines.iter().map(|line| (line.text.clone(), line.area)));
     }

@@ -2,7 +2,7 @@
 //! systems, and change nothing that a program reads.
 
 use playback::Seek;
-use render::layout::{self, Body, Layout};
+use render::layout::{self, Layout};
 use render::shapes::outer_radius;
 use render::svg::{self, Theme};
 use scene::{Actor, Group, Scene};
@@ -32,8 +32,8 @@ fn name_all(scene: &mut Scene, names: &[&str]) {
 fn defect(actor: &Actor, layout: &Layout) -> Option<String> {
     let placement = layout.placement(actor.id)?;
     let lines: Vec<&str> = placement.label.lines.iter().map(|line| &*line.text).collect();
-    let inscription = placement.inscription(actor).map(|inscription| inscription.main.0);
-    if inscription == Some(&actor.display_name) {
+    let inscription = placement.inscription(actor, "term").map(|inscription| inscription.main.0);
+    if inscription.as_ref() == Some(&actor.display_name) {
         return None;
     }
     let text = lines.concat().replace(' ', "");
@@ -46,7 +46,7 @@ fn defect(actor: &Actor, layout: &Layout) -> Option<String> {
     } else {
         text.starts_with(&name)
     };
-    let has_id = inscription == Some(&actor.name);
+    let has_id = inscription.as_ref() == Some(&actor.name);
     (!has_name || has_id).then(|| format!("{} has {inscription:?} and {lines:?}", actor.name))
 }
 
@@ -54,9 +54,7 @@ fn defect(actor: &Actor, layout: &Layout) -> Option<String> {
 fn overlaps(scene: &Scene, layout: &Layout) -> Vec<String> {
     let mut layout = layout.clone();
     for placement in layout.placements.iter_mut().filter(|_| layout.tree.is_some()) {
-        if let Body::Node { radius } = &mut placement.body {
-            *radius -= outer_radius(*radius) - *radius;
-        }
+        placement.radius -= outer_radius(placement.radius) - placement.radius;
     }
     let mut found = collisions(scene, &layout);
     found.retain(|failure| !failure.ends_with("is clipped"));
@@ -117,9 +115,11 @@ fn names_are_whole_and_placed_alike() {
                 let actor = scene.actor(placement.id).unwrap();
                 assert_eq!(defect(actor, &layout), None);
                 assert!(placement.label.lines.iter().all(|line| !line.text.contains('…')));
-                let text = placement.inscription(actor).map(|inscription| inscription.main.0);
-                assert_ne!(text, actor.display_name.get(..1));
-                inside += usize::from(text == Some(&actor.display_name));
+                let text = placement
+                    .inscription(actor, scene.epoch_name)
+                    .map(|inscription| inscription.main.0);
+                assert_ne!(text.as_deref(), actor.display_name.get(..1));
+                inside += usize::from(text.as_ref() == Some(&actor.display_name));
             }
             assert!([0, names.len()].contains(&inside), "{inside} names are inside at {width}");
         }

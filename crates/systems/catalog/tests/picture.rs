@@ -3,7 +3,7 @@
 //! the label of a message in flight.
 
 use playback::Seek;
-use render::layout::{Body, Layout, LayoutPlan, Marker, Placement, Traffic};
+use render::layout::{Layout, LayoutPlan, Marker, Placement, Traffic};
 use run_format::SavedRun;
 use scene::{Actor, Rect, Scene, StateLine};
 use synod_catalog::{SYSTEMS, comparisons, gallery};
@@ -43,9 +43,7 @@ pub(crate) fn collisions(scene: &Scene, layout: &Layout) -> Vec<String> {
     boxes.extend(layout.partition.headings().map(|line| (&*line.text, line.area)));
     boxes.extend(layout.link_notes.iter().map(|note| (&*note.text, note.area)));
     for node in &layout.placements {
-        if let Body::Node { .. } = node.body {
-            boxes.push(("a node", node.bounds()));
-        }
+        boxes.push(("a node", node.bounds()));
         boxes.extend(node.label.gauge.iter().map(|bar| ("a gauge", bar.track)));
         let pips = node.label.pips.iter();
         boxes.extend(pips.map(|it| ("a pip", Rect::square(it.centre, it.radius))));
@@ -74,13 +72,9 @@ fn crossings(scene: &Scene, layout: &Layout) -> Vec<String> {
     for link in layout.connections(scene) {
         let route = layout.route(link.from, link.to).expect("both ends are laid out");
         let is_crossed = |node: &&Placement| {
-            let is_on_body = match node.body {
-                _ if node.id == link.from || node.id == link.to => false,
-                Body::Node { radius } => {
-                    route.distance(node.centre) < render::shapes::outer_radius(radius)
-                }
-                Body::Card(card) => route.crosses(&card),
-            };
+            let is_third = node.id != link.from && node.id != link.to;
+            let is_on_body =
+                is_third && route.distance(node.centre) < render::shapes::outer_radius(node.radius);
             is_on_body || route.crosses(&node.label.bounds)
         };
         let crossed = layout.placements.iter().filter(is_crossed);
@@ -102,8 +96,9 @@ fn omissions(scene: &Scene, layout: &Layout) -> Vec<String> {
     let mut missing: Vec<_> = unlabelled.map(|it| scene.packets[it.packet].tag.clone()).collect();
     for actor in scene.actors.iter().filter(|actor| !actor.is_hidden) {
         let shown = &layout.placement(actor.id).expect("every actor is laid out").label.lines;
-        let texts = actor.state.iter().map(|line| line.text.clone());
-        let texts = texts.chain(actor.tally.map(|tally| tally.describe()));
+        let texts =
+            actor.state.iter().filter(|line| !line.is_implied).map(|line| line.text.clone());
+        let texts = texts.chain(actor.tally.map(|tally| tally.brief()));
         // A text may be wrapped.
         let shown = shown.iter().map(|line| &*line.text).collect::<Vec<_>>().join(" ");
         missing.extend(texts.filter(|text| !shown.contains(text)));
@@ -112,12 +107,17 @@ fn omissions(scene: &Scene, layout: &Layout) -> Vec<String> {
     missing.into_iter().map(|text| format!("{text} is missing")).collect()
 }
 
-/// Nodes without their role, which even the largest cluster shows.
+/// Nodes without their role, which even the largest cluster shows unless it is the usual one, or a
+/// crown stands for it.
 fn missing_roles(scene: &Scene, layout: &Layout) -> Vec<String> {
     let lacks_role = |actor: &&Actor| {
         let lines = &layout.placement(actor.id).expect("every actor is laid out").label.lines;
         let shown = lines.iter().map(|line| &*line.text).collect::<Vec<_>>().join(" ");
-        !actor.lifecycle.is_down() && !shown.contains(&*actor.role)
+        let is_usual = ["Server", "Client", "Follower", "Backup"].contains(&&*actor.role);
+        !actor.lifecycle.is_down()
+            && !is_usual
+            && actor.standing != scene::Standing::Leader
+            && !shown.contains(&*actor.role)
     };
     let actors = scene.actors.iter().filter(|actor| !actor.is_hidden).filter(lacks_role);
     actors.map(|actor| format!("the role of {} is missing", actor.name)).collect()

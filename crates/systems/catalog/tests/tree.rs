@@ -4,6 +4,7 @@
 
 use playback::Seek;
 use playback::spotlight::of_subjects;
+use render::cast::{Colour, Paint};
 use render::layout::tree::{LineKind, TreeCard, TreeLayout, TreeText, arrange};
 use render::layout::{Layout, Route, Transition};
 use render::svg::{self, Theme};
@@ -374,12 +375,14 @@ fn read_at_past_revision_shows_that_version() {
 fn client_shares_its_colour_with_its_znode() {
     let scene = scene_after("election", &[], 3_000);
     let layout = arrange(&scene, 1280.0, 610.0);
-    let tabs: Vec<Tone> = tree(&layout).cards.iter().filter_map(|card| card.owner_tone).collect();
-    assert_eq!(tabs[..3], [1, 2, 3].map(Tone::of_client));
+    let owners: Vec<Tone> = tree(&layout).cards.iter().filter_map(|card| card.owner_tone).collect();
+    assert_eq!(owners[..3], [1, 2, 3].map(Tone::of_client));
 
     let picture = svg::paint(&scene, &layout, &Theme::LIGHT);
-    for tone in tabs {
-        let fill = format!("fill=\"{}\"", Theme::LIGHT.fill(tone));
-        assert!(2 <= picture.matches(&fill).count(), "a box and a tab have {fill}");
+    for colour in owners.into_iter().filter_map(Colour::of) {
+        let fills = [Paint::Solid(colour), Paint::Wash(colour), Paint::Tint(colour)];
+        let [client, waiting, leading] =
+            fills.map(|fill| picture.contains(&format!("fill=\"{}\"", Theme::LIGHT.paint(fill))));
+        assert!(client && (waiting || leading), "{colour:?}");
     }
 }

@@ -51,7 +51,9 @@ pub(crate) fn update() -> TaskResult {
         merge(&mut licences, &collect(program)?);
     }
     let font = read(&root().join("web/font/Inter-OFL.txt"))?;
-    let mut sections = vec![("The font Inter".to_owned(), font)];
+    let icons = read(&root().join("web/font/Lucide-ISC.txt"))?;
+    let mut sections =
+        vec![("The font Inter".to_owned(), font), ("The icons of Lucide".to_owned(), icons)];
     for (text, libraries) in licences {
         sections.push((Vec::from_iter(libraries).join("\n"), text));
     }

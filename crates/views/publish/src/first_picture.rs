@@ -192,7 +192,7 @@ pub fn by_window(both: &Value) -> [(&'static str, String); 2] {
         for moment in file["moments"].as_array_mut().into_iter().flatten() {
             moment["pictures"] = moment["pictures"][index].take();
         }
-        file["darkColours"] = palette().into_iter().map(|(_, light, dark)| (light, dark)).collect();
+        file["darkColours"] = palette().into_iter().collect();
         (window, file.to_string())
     })
 }

@@ -3,6 +3,7 @@
 use std::fmt::Write;
 
 use maud::{DOCTYPE, Html, ToHtml, html};
+use render::cast::Paint;
 use render::direction::{Direction, direction};
 use render::svg::Theme;
 
@@ -112,38 +113,42 @@ pub(crate) fn assets() -> [File; 2] {
     )
 }
 
-/// The colours that differ between the themes, each with its name, in light and in dark.
-pub(crate) fn palette() -> Vec<(String, &'static str, &'static str)> {
-    let named = |it: Theme| {
-        let pale = it.pale_terms.into_iter().enumerate();
-        let pale = pale.map(|(index, colour)| (format!("pale-{index}"), colour));
-        let others = [
-            ("paper", it.paper),
-            ("panel", it.panel),
-            ("ink", it.ink),
-            ("soft", it.soft),
-            ("faint", it.faint),
-            ("line", it.line),
-            ("edge", it.edge),
-            ("shade", it.shade),
-            ("accent", it.accent),
-            ("good", it.good),
-            ("warn", it.warn),
-            ("bad", it.bad),
-        ];
-        others.map(|(name, colour)| (name.to_owned(), colour)).into_iter().chain(pale)
+/// The colours that the style sheet of an article uses, by name.
+fn named_colours(theme: &Theme) -> [(&'static str, &'static str); 12] {
+    [
+        ("paper", theme.paper),
+        ("panel", theme.panel),
+        ("ink", theme.ink),
+        ("soft", theme.soft),
+        ("faint", theme.faint),
+        ("line", theme.line),
+        ("edge", theme.edge),
+        ("shade", theme.shade),
+        ("accent", theme.accent),
+        ("good", theme.good),
+        ("warn", theme.warn),
+        ("bad", theme.bad),
+    ]
+}
+
+/// The colours of pictures that differ between the themes, in light and in dark.
+pub(crate) fn palette() -> Vec<(String, String)> {
+    let all = |theme: &'static Theme| {
+        let named = named_colours(theme).map(|(_, colour)| colour);
+        let plain = named.into_iter().chain(theme.washes).chain([theme.bad_wash]);
+        plain.map(str::to_owned).chain(Paint::shades().map(|shade| theme.paint(shade)))
     };
-    let pairs = named(Theme::LIGHT).zip(named(Theme::DARK));
-    pairs.map(|((name, light), (_, dark))| (name, light, dark)).collect()
+    all(&Theme::LIGHT).zip(all(&Theme::DARK)).filter(|(light, dark)| light != dark).collect()
 }
 
 /// Both themes as custom properties. A picture is drawn once, and these rules recolour it in the dark.
 pub(crate) fn colours() -> String {
-    let (mut in_light, mut in_dark, mut rules) = (String::new(), String::new(), String::new());
-    for (name, light, dark) in palette() {
-        let written = write!(in_light, "--{name}: {light}; ")
-            .and(write!(in_dark, "--{name}: {dark}; "))
-            .and(writeln!(rules, r#"[fill="{light}"] {{ fill: {dark}; }}"#))
+    let [in_light, in_dark] = [Theme::LIGHT, Theme::DARK].map(|theme| {
+        named_colours(&theme).map(|(name, colour)| format!("--{name}: {colour}; ")).concat()
+    });
+    let mut rules = String::new();
+    for (light, dark) in palette() {
+        let written = writeln!(rules, r#"[fill="{light}"] {{ fill: {dark}; }}"#)
             .and(writeln!(rules, r#"[stroke="{light}"] {{ stroke: {dark}; }}"#));
         written.expect("a string can grow");
     }

@@ -16,7 +16,7 @@
 //!    that cannot be straight. This is the expensive search. It does not read the text of labels,
 //!    so a node stays in its place whatever it has to say.
 //! 2. **Fill**, for each scene. [`LayoutPlan::lay_out`] fits the labels into their cells, and adds
-//!    the headings of a partition, the notes on links, the shading of a quorum and the counters.
+//!    the headings of a partition, the notes on links, the named sets and the counters.
 //! 3. **Animate**, for each frame. [`Traffic`] puts each message on its route, and its label (a
 //!    [`Pill`]) where the earlier stages have left space. It remembers the last frame, so that pills
 //!    do not jump. After a new plan, a [`Transition`] blends the old layout into the new one.
@@ -35,7 +35,7 @@
 //! | | `homes.rs` | the order of the sides, and of the nodes in a ring, so that a partition moves them little |
 //! | | `sides.rs` | tiers or a directory within those areas; a ring does that itself |
 //! | | `route.rs`, `detour.rs` | a link's path; the shortest one around obstacles, for links that the `wiring.rs` of tiers or a directory has not routed |
-//! | fill | `label.rs`, `name.rs`, `links.rs`, `region.rs`, `sets.rs`, `counter.rs`, `enlarge.rs` | labels, display names, notes on links, the quorum, named sets, counts of hidden messages, larger labels for subjects |
+//! | fill | `label.rs`, `name.rs`, `links.rs`, `sets.rs`, `counter.rs` | labels, display names, notes on links, named sets, counts of hidden messages |
 //! | animate | `motion.rs`, `traffic.rs`, `transition.rs` | the position of a message, the pills, moving nodes |
 //!
 //! # Choosing among candidates
@@ -52,7 +52,7 @@
 //!   falls steeply below a zoom of 1, so a ring tends to give up detail before text size. The first
 //!   two factors bound the score, which lets the search skip candidates that cannot win.
 //! - **Tiers** take the first fit in a fixed order of sacrifices: enlargement, the size of the
-//!   cells, the gaps between tiers, round bodies, and last the size of the text. A score decides only
+//!   cells, the gaps between tiers, and last the size of the text. A score decides only
 //!   between the first fit in columns and that in rows. A wide stage favours columns.
 //! - **A directory** has no score. It takes the largest zoom that fits, and tightens its spacing
 //!   before it shrinks the text.
@@ -102,7 +102,6 @@ mod cell;
 mod counter;
 mod detour;
 mod directory;
-mod enlarge;
 mod homes;
 mod in_place;
 mod label;
@@ -113,7 +112,6 @@ mod name;
 mod network_tests;
 mod partition;
 mod plan;
-mod region;
 mod ring;
 mod route;
 mod sets;
@@ -137,15 +135,15 @@ pub use links::{LinkNote, fault_sign};
 pub use motion::PacketPose;
 pub use partition::{HeadingLine, PartitionLayout, SideRegion};
 pub use plan::LayoutPlan;
-pub use region::Region;
 pub use route::Route;
 use scene::geometry::{Point, Rect};
-use scene::{Actor, ActorId, Scene, TimerArc};
+use scene::{Actor, ActorId, Scene, Shape, TimerArc};
 pub use sets::SetOutline;
 pub use tiers::Title;
 pub use traffic::{Cross, Marker, Pill, Traffic};
 pub use transition::Transition;
 
+use crate::measure::{self, Face};
 use crate::shapes;
 
 /// The layout of a scene.
@@ -165,8 +163,6 @@ pub struct Layout {
     pub partition: PartitionLayout,
     /// The delays and one-way cuts of the links.
     pub link_notes: Vec<LinkNote>,
-    /// The nodes of a quorum that has chosen a value.
-    pub quorum: Option<Region>,
     /// The named sets of nodes.
     pub sets: Vec<SetOutline>,
     /// The counts of the messages that are not drawn.
@@ -188,56 +184,29 @@ pub struct Placement {
     pub id: ActorId,
     /// The centre of the body.
     pub centre: Point,
-    /// The body.
-    pub body: Body,
-    /// The text beside a node or on a card.
+    /// The radius of a server's disc. The other shapes are as large, and with its timer each stays
+    /// within [`shapes::outer_radius`].
+    pub radius: f64,
+    /// The text beside the body.
     pub label: Label,
     /// The box around the body and the label area.
     pub frame: Rect,
-    /// Whether the frame is always drawn. If so, links end at the frame rather than the body.
+    /// Whether the label is in the way of the links, which therefore end at the frame.
     pub is_framed: bool,
 }
 
 /// The texts in the body of a node, each with its baseline and its size.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Inscription<'a> {
+#[derive(Clone, Debug, PartialEq)]
+pub struct Inscription {
     /// The name or the value.
-    pub main: (&'a str, (Point, f64)),
+    pub main: (String, (Point, f64)),
     /// The mark below a name.
-    pub mark: Option<(&'a str, (Point, f64))>,
+    pub mark: Option<(String, (Point, f64))>,
 }
 
-/// The area that an actor's shape occupies.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Body {
-    /// A node with its name inside. Its outline and its timer stay within [`shapes::outer_radius`].
-    Node {
-        /// The radius of a follower's circle; `shapes` has the other outlines.
-        radius: f64,
-    },
-    /// A card or a box, with its label inside.
-    Card(Rect),
-}
-
-impl Body {
-    /// Whether the node is too small for a legible second line under its name.
-    fn is_small(&self) -> bool {
-        matches!(self, Self::Node { radius } if *radius < 20.0)
-    }
-
-    fn bounds(&self, centre: Point) -> Rect {
-        match *self {
-            Self::Node { radius } => Rect::square(centre, shapes::outer_radius(radius)),
-            Self::Card(card) => card,
-        }
-    }
-
-    fn moved(self, by: Point) -> Self {
-        match self {
-            Self::Node { .. } => self,
-            Self::Card(card) => Self::Card(card.moved(by)),
-        }
-    }
+/// Whether a node of this radius is too small for a legible second line under its name.
+const fn is_small(radius: f64) -> bool {
+    radius < 18.0
 }
 
 /// The point of a line of text that its position refers to.
@@ -292,10 +261,12 @@ impl Layout {
         self.routes.get(&(from, to)).map(Cow::Borrowed).or_else(|| straight().map(Cow::Owned))
     }
 
-    /// The timer to draw around an actor: the next that expires. A tree has none, so that only its
+    /// The timer to draw around a server: the next that expires. A tree has none, so that only its
     /// bars count down.
     pub fn timer<'a>(&self, actor: &'a Actor) -> Option<&'a TimerArc> {
-        if self.tree.is_some() || actor.lifecycle.is_down() {
+        let has_room = shapes::TIMER_RADIUS_MIN <= self.placement(actor.id)?.radius;
+        let is_round = actor.shape == Shape::Server;
+        if self.tree.is_some() || actor.lifecycle.is_down() || !has_room || !is_round {
             return None;
         }
         actor.timers.iter().min_by_key(|timer| timer.due_us)
@@ -308,7 +279,8 @@ impl Layout {
             false => [Some(placement.bounds()), Some(placement.label.bounds)],
         });
         let tree = self.tree.iter().flat_map(tree::TreeLayout::obstacles);
-        let titles = self.titles.iter().map(|title| title.bounds).chain(tree);
+        let signs = self.tree.iter().flat_map(|tree| &tree.lines).filter_map(tree::TreeLine::sign);
+        let titles = self.titles.iter().map(|title| title.bounds).chain(tree).chain(signs);
         let titles = titles.chain(self.partition.headings().map(|line| line.area));
         let titles = titles.chain(self.partition.wall_bounds());
         let titles = titles.chain(self.link_notes.iter().map(|note| note.area));
@@ -326,54 +298,59 @@ impl Layout {
 impl Placement {
     /// The bounding box of the body.
     pub fn bounds(&self) -> Rect {
-        self.body.bounds(self.centre)
+        Rect::square(self.centre, shapes::outer_radius(self.radius))
     }
 
-    /// The text in a round body: the value, or else the name, with the mark below it if that fits.
-    /// A named node never shows its id.
-    pub fn inscription<'a>(&self, actor: &'a Actor) -> Option<Inscription<'a>> {
-        let Body::Node { radius } = self.body else { return None };
-        let alone = |text, position| Some(Inscription { main: (text, position), mark: None });
+    /// The text in the body: the value, or else the name, with the mark below it if that fits. A
+    /// named node never shows its id.
+    pub fn inscription(&self, actor: &Actor, epoch_name: &str) -> Option<Inscription> {
+        let radius = self.radius;
+        let centre = shapes::text_centre(actor.shape, self.centre, radius);
+        let alone = |text: &str, position| {
+            Some(Inscription { main: (text.to_owned(), position), mark: None })
+        };
         if !actor.value.is_empty() {
-            return alone(&actor.value, shapes::centred_value(&actor.value, self.centre, radius));
+            return alone(&actor.value, shapes::centred_value(&actor.value, centre, radius));
         }
-        let has_mark = !actor.mark.is_empty() && !actor.lifecycle.is_down();
-        let centred = |text| shapes::centred_name(text, self.centre, radius);
-        let size = name::size_in_body(actor, self.body).filter(|_| !self.label.has_name);
+        let has_mark = !actor.mark.is_empty() && !actor.lifecycle.is_down() && !is_small(radius);
+        let centred = |text| shapes::centred_name(text, centre, radius);
+        let size = name::size_in_body(actor, radius).filter(|_| !self.label.has_name);
+        let [mut main, mark] = shapes::name_and_mark(centre, radius);
+        // The mark is spelt out if the disc is wide enough at its baseline.
+        let room = 2.0 * (radius.powi(2) - (mark.0.y - centre.y).powi(2)).sqrt() - 4.0;
+        let fits = |text: &String| {
+            measure::width(text, Face::Figure) * mark.1 / Face::Figure.size() <= room
+        };
+        let forms = actor.long_mark(epoch_name).into_iter().chain([actor.mark.clone()]);
+        let mark_text = forms.filter(|_| has_mark).find(fits);
         if actor.is_named() && size.is_none() {
-            // A small body leaves its mark to the label.
-            let text = if has_mark && !self.body.is_small() {
-                &actor.mark
-            } else if self.label.has_name {
+            return match mark_text {
+                Some(text) => alone(&text, (centre.offset(0.0, mark.1 * 0.35), mark.1)),
                 // A first letter beside the whole name would read as a name that is cut off.
-                name::suffix(&actor.display_name)?
-            } else {
-                name::monogram(&actor.display_name)
+                None if self.label.has_name => {
+                    name::suffix(&actor.display_name).and_then(|it| alone(it, centred(it)))
+                }
+                None => {
+                    let monogram = name::monogram(&actor.display_name);
+                    alone(monogram, centred(monogram))
+                }
             };
-            return alone(text, centred(text));
         }
         let name = actor.shown_name();
-        if self.body.is_small() || !has_mark {
-            let of_size = |size| (self.centre.offset(0.0, size * 0.33), size);
+        let Some(mark_text) = mark_text else {
+            let of_size = |size| (centre.offset(0.0, size * 0.33), size);
             return alone(name, size.map_or_else(|| centred(name), of_size));
-        }
-        let [mut main, mut mark] = shapes::name_and_mark(self.centre, radius);
-        if let Some(size) = size {
-            // A name needs the middle, where a diamond is widest.
-            main = (self.centre.offset(0.0, size * 0.2), size);
-            mark.1 = mark.1.min(size * 0.85).max(shapes::SIZE_MIN);
-            mark.0 = main.0.offset(0.0, mark.1 * 1.05);
-        }
-        Some(Inscription { main: (name, main), mark: Some((&actor.mark, mark)) })
+        };
+        main.1 = size.unwrap_or(main.1);
+        Some(Inscription { main: (name.to_owned(), main), mark: Some((mark_text, mark)) })
     }
 
     /// The distance from the actor or its label to a point, which is 0 for one on either.
     pub fn distance(&self, at: Point) -> f64 {
-        let to_body = match self.body {
-            Body::Node { radius } if !self.is_framed => {
-                (self.centre.distance(at) - shapes::outer_radius(radius)).max(0.0)
-            }
-            Body::Node { .. } | Body::Card(_) => self.frame.distance(at),
+        let to_body = if self.is_framed {
+            self.frame.distance(at)
+        } else {
+            (self.centre.distance(at) - shapes::outer_radius(self.radius)).max(0.0)
         };
         if self.label.lines.is_empty() {
             to_body
@@ -382,21 +359,8 @@ impl Placement {
         }
     }
 
-    /// The centre and the radius of the badge of a paused actor.
-    pub fn badge(&self) -> (Point, f64) {
-        match self.body {
-            Body::Node { radius } => {
-                (self.centre.offset(radius * 0.8, -radius * 0.8), (radius * 0.34).max(7.0))
-            }
-            Body::Card(card) => (Point::new(card.right() - 5.0, card.y + 5.0), 9.0),
-        }
-    }
-
     /// The point at which the ray from the centre towards `target` leaves the body.
     fn edge_toward(&self, target: Point) -> Point {
-        match self.body {
-            Body::Node { radius } => self.centre.advanced(self.centre.direction_to(target), radius),
-            Body::Card(card) => card.edge_toward(target),
-        }
+        self.centre.advanced(self.centre.direction_to(target), self.radius)
     }
 }

@@ -1,7 +1,7 @@
 //! Lays out a [`scene::Scene`], and paints it without a browser.
 //!
-//! [`layout`] computes the positions on the stage, of a cluster or of a tree, and [`svg`] and
-//! [`text`] paint them. The page paints the same layout with the DOM and a canvas.
+//! [`layout`] computes the positions on the stage, of a cluster or of a tree, and [`cast`] says
+//! how each thing looks. [`svg`] and [`text`] paint them, and so does the page.
 //!
 //! | term | meaning |
 //! | --- | --- |
@@ -18,6 +18,7 @@
 //!
 //! Invariant: this crate knows no protocol.
 
+pub mod cast;
 pub mod direction;
 pub mod layout;
 pub mod log_columns;

@@ -2,8 +2,10 @@
 //! there is none.
 
 mod choice;
+mod ring;
 
 pub use choice::{Column, Columns};
+pub use ring::{Ring, prominence};
 use scene::{LogCell, LogPanel, Panel, Scene};
 
 use crate::measure::{Face, width};
@@ -11,11 +13,11 @@ use crate::measure::{Face, width};
 /// The width of a column, which fits `no-op` and `x=10`.
 const WIDTH_MIN: f64 = 44.0;
 /// The width of a column without commands, as in `tables.css`.
-const TERM_WIDTH: f64 = 22.0;
+const TERM_WIDTH: f64 = 20.0;
 /// The border and the padding of an entry, on both sides together.
 const PADDING: f64 = 6.0;
 /// The gap between two entries.
-pub const GAP: f64 = 3.0;
+pub const GAP: f64 = 5.0;
 
 /// The width of the column at a log index, in CSS pixels. An entry that was replaced takes no room,
 /// because the other logs would seem to have a hole.
@@ -23,9 +25,10 @@ pub fn column_width(panel: &LogPanel, index: u64) -> f64 {
     if has_only_terms(panel, index) {
         return TERM_WIDTH;
     }
-    cells(panel, index)
-        .map(|cell| (width(&panel.text(cell), Face::Text) + PADDING).ceil())
-        .fold(WIDTH_MIN, f64::max)
+    // A command is bolder where it has no term above it.
+    let face = |cell| if panel.term_label(cell).is_empty() { Face::Role } else { Face::Text };
+    let needed = |cell| (width(&panel.text(cell), face(cell)) + PADDING).ceil();
+    cells(panel, index).map(needed).fold(WIDTH_MIN, f64::max)
 }
 
 /// Whether a column has entries, but none with a command, as in given logs.
@@ -41,11 +44,11 @@ fn cells(panel: &LogPanel, index: u64) -> impl Iterator<Item = &LogCell> {
 /// The width of an id and the padding beside the page's columns, as in `tables.css`.
 const NON_COLUMN_WIDTH: f64 = 52.0 + 2.0 * 12.0;
 /// The part of that which the id may fill.
-const ID_WIDTH: f64 = 26.0;
+const ID_WIDTH: f64 = 22.0;
 /// The widths that the page's logs can have beside the cluster, in CSS pixels, as in `frame.css`.
-const ROOMS: [u16; 6] = [160, 230, 300, 370, 440, 520];
+const ROOMS: [u16; 6] = [170, 240, 320, 380, 460, 540];
 /// The width of logs that no script bounds. They show their newest entries.
-pub const OPEN_ENDED_ROOM: u16 = 440;
+pub const OPEN_ENDED_ROOM: u16 = 460;
 
 /// How much more room than an id the longest display name beside these logs takes.
 pub(crate) fn name_excess(panel: &LogPanel, scene: &Scene) -> f64 {

@@ -21,7 +21,7 @@ pub const NAME_SIZE: f64 = 13.0;
 pub const SMALL_SIZE: f64 = 11.0;
 /// The change of a node of a tree, as in `+ new`: sans, weight 650, in CSS pixels.
 pub const TAG_SIZE: f64 = 12.0;
-/// The headline of a box: sans, weight 700, in CSS pixels.
+/// A headline, and what a label stresses: sans, weight 700, in CSS pixels.
 pub const HEADLINE_SIZE: f64 = 16.0;
 /// All text of a figure, in CSS pixels. The lecture view makes it 20 at 1280 × 720.
 pub const FIGURE_SIZE: f64 = 15.0;

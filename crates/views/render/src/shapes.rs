@@ -1,4 +1,4 @@
-//! Node outlines as SVG attribute values, shared by all painters, and the proportions of a node.
+//! The proportions of a node, and paths as SVG attribute values.
 
 use std::f64::consts::{FRAC_PI_2, TAU};
 use std::fmt::Write as _;
@@ -14,64 +14,51 @@ pub const SIZE_MIN: f64 = 12.0;
 /// The radius of a message that has a tag.
 pub const DOT_RADIUS: f64 = 6.0;
 /// The radius of a message without a tag, such as a heartbeat.
-pub const FAINT_RADIUS: f64 = 3.5;
+pub const FAINT_RADIUS: f64 = 4.0;
 /// The opacity of such a message.
-pub const FAINT_OPACITY: f64 = 0.55;
+pub const FAINT_OPACITY: f64 = 0.7;
 
-/// The distance from the centre of a node to its farthest corner, relative to its radius.
-const CORNER: f64 = 1.12;
+/// A smaller node has no timer.
+pub const TIMER_RADIUS_MIN: f64 = 12.0;
 
-/// The outline of a node.
-#[derive(Clone, Debug, PartialEq)]
-pub enum Outline {
-    /// A circle with the radius of the node.
-    Circle,
-    /// The value of the SVG attribute `points`.
-    Polygon(String),
-    /// A box with round corners.
-    Box(Rect),
+/// The box around the screen of a client, down to its base.
+pub fn client_box(centre: Point, radius: f64) -> Rect {
+    Rect::around(centre, Point::new(radius * 0.95, radius * 0.74))
 }
 
-/// The outline of a node of this shape. It stays inside the timer arc.
-pub fn outline(shape: Shape, centre: Point, radius: f64) -> Outline {
-    let polygon = |corners: usize, inner: f64| {
-        let corner = |k: usize| {
-            let part = if k.is_multiple_of(2) { CORNER } else { inner };
-            at_angle(centre, radius * part, to_f64(k) * TAU / to_f64(corners))
-        };
-        Outline::Polygon(points(&(0..corners).map(corner).collect::<Vec<_>>()))
-    };
+/// The middle of the text in a body. The screen of a laptop is above its base, and the side of a
+/// cylinder below its lid.
+pub fn text_centre(shape: Shape, centre: Point, radius: f64) -> Point {
     match shape {
-        Shape::Circle => Outline::Circle,
-        Shape::Hexagon => polygon(6, CORNER),
-        Shape::Diamond => polygon(4, CORNER),
-        Shape::Spiked => polygon(24, 0.84),
-        Shape::Card | Shape::Box => {
-            Outline::Box(Rect::around(centre, Point::new(radius * 0.95, radius * 0.74)))
-        }
+        Shape::Server => centre,
+        Shape::Client => centre.offset(0.0, -0.06 * radius),
+        Shape::Storage => centre.offset(0.0, 0.26 * radius),
     }
 }
 
 /// The radius of a node's timer arc.
 pub fn arc_radius(radius: f64) -> f64 {
-    radius + clamp(radius * 0.27, 5.5, 13.0)
+    radius + clamp(radius * 0.18, 4.0, 7.0)
 }
 
 /// The stroke width of a timer arc.
 pub fn arc_width(radius: f64) -> f64 {
-    clamp(radius * 0.13, 3.0, 7.0)
+    clamp(radius * 0.1, 2.5, 3.6)
 }
 
 /// The radius of a node including its timer arc.
 pub fn outer_radius(radius: f64) -> f64 {
+    if radius < TIMER_RADIUS_MIN {
+        return radius + 1.0;
+    }
     arc_radius(radius) + arc_width(radius) / 2.0
 }
 
 /// The baselines and the sizes of a node's name and of the mark below it.
 pub fn name_and_mark(centre: Point, radius: f64) -> [(Point, f64); 2] {
-    let (name, mark) = ((radius * 0.58).max(SIZE_MIN + 1.0), (radius * 0.43).max(SIZE_MIN));
-    let baseline = centre.offset(0.0, (name * 0.72 - mark * 1.12) / 2.0 + 1.0);
-    [(baseline, name), (baseline.offset(0.0, mark * 1.12), mark)]
+    let (name, mark) = ((radius * 0.56).max(SIZE_MIN + 1.0), (radius * 0.36).max(SIZE_MIN));
+    let baseline = centre.offset(0.0, (name * 0.72 - mark * 1.15) / 2.0 - 0.02 * radius);
+    [(baseline, name), (baseline.offset(0.0, mark * 1.15), mark)]
 }
 
 /// The baseline and the size of a name that has no mark below it.
@@ -158,18 +145,12 @@ pub fn points(corners: &[Point]) -> String {
 
 #[cfg(test)]
 mod tests {
+    use scene::TimerArc;
     use scene::geometry::Point;
-    use scene::{Shape, TimerArc};
 
-    use super::{CORNER, Outline, arc_path, arc_radius, arc_width, outline, remaining};
+    use super::{arc_path, arc_radius, arc_width, remaining};
 
     const CENTRE: Point = Point::new(100.0, 50.0);
-
-    #[test]
-    fn diamond_outline_points() {
-        let diamond = Outline::Polygon("111.2,50 100,61.2 88.8,50 100,38.8".to_owned());
-        assert_eq!(outline(Shape::Diamond, CENTRE, 10.0), diamond);
-    }
 
     #[test]
     fn arc_runs_clockwise_from_top() {
@@ -197,7 +178,7 @@ mod tests {
         let stroke = 3.0;
         for radius in [10.0, 15.0, 22.0, 31.0] {
             let timer = arc_radius(radius) - arc_width(radius) / 2.0;
-            assert!(radius * CORNER + stroke / 2.0 < timer, "{radius}");
+            assert!(radius + stroke / 2.0 < timer, "{radius}");
         }
     }
 }

@@ -6,7 +6,7 @@ use scene::Order;
 use scene::geometry::Rect;
 use scene::{Prominence, Scene};
 
-use crate::layout::{Body, Layout, Marker, Placement, Traffic};
+use crate::layout::{Layout, Marker, Placement, Traffic};
 use crate::shapes;
 
 /// The opacity of a halo.
@@ -20,20 +20,20 @@ const LABELS_MAX: usize = 2;
 
 /// The halo of a node: its box, and the radius of its corners.
 pub fn node_halo(layout: &Layout, placement: &Placement) -> (Rect, f64) {
-    if let Some(halo) = layout.tree.as_ref().and_then(|tree| tree.halo(placement)) {
-        return halo;
+    if let Some(tree) = &layout.tree {
+        return tree.halo(placement);
     }
-    match placement.body {
-        Body::Node { radius } if !placement.is_framed => {
-            let (centre, outer) = (placement.centre, shapes::outer_radius(radius));
-            // The halo stops short of the label.
-            let distances =
-                placement.label.lines.iter().map(|line| line.area.distance(centre) - 1.5);
-            let radius = distances.fold(outer + HALO, f64::min).max(outer + 1.5);
-            (Rect::square(placement.centre, radius), radius)
-        }
-        Body::Node { .. } | Body::Card(_) => (placement.frame.inflated(HALO), 10.0 + HALO),
-    }
+    let (centre, outer) = (placement.centre, shapes::outer_radius(placement.radius));
+    // The halo stops short of the label.
+    let distances = placement.label.lines.iter().map(|line| line.area.distance(centre) - 1.5);
+    // In a tier, it also stays within its cell, so that two never touch.
+    let reach = (outer + HALO).min(if placement.is_framed {
+        placement.frame.height / 2.0
+    } else {
+        f64::MAX
+    });
+    let radius = distances.fold(reach, f64::min).max(outer);
+    (Rect::square(centre, radius), radius)
 }
 
 /// The halo of the message at this index of the scene: around its label, or else around its dot.
@@ -70,6 +70,7 @@ mod tests {
     use scene::Subject;
 
     use super::*;
+    use crate::cast::{Colour, Paint};
     use crate::layout::arrange;
     use crate::layout::tests::{packet, scene};
     use crate::svg::{self, Theme};
@@ -102,8 +103,9 @@ mod tests {
         scene.actors.iter_mut().for_each(|actor| actor.tone = scene::Tone::Term(2));
         let counts = |scene: &Scene| {
             let svg = svg::paint(scene, &arrange(scene, 960.0, 540.0), &Theme::LIGHT);
-            let halo = format!("fill-opacity=\"{HALO_OPACITY}\"");
-            [&*halo, Theme::LIGHT.pale_terms[1]].map(|it| svg.matches(it).count())
+            let halo = format!("opacity=\"{HALO_OPACITY}\"/>");
+            let pale = Theme::LIGHT.paint(Paint::Wash(Colour::Term(1)));
+            [halo, pale].map(|it| svg.matches(&it).count())
         };
         assert_eq!(counts(&scene), [0, 0]);
         scene.spotlight.subjects.push(Subject::Actor(0));

@@ -14,6 +14,7 @@ mod spotlight;
 mod stage;
 #[cfg(test)]
 mod tests;
+mod theme;
 #[cfg(test)]
 mod theme_tests;
 mod tree;
@@ -24,203 +25,14 @@ pub use chart::chart_bars;
 pub use figure::{paint_figure, paint_screen, paint_table_alone, room_of_hidden_logs};
 use scene::geometry::{Point, Rect};
 use scene::{Panel, Scene, Tone};
+pub use theme::Theme;
 
+use crate::cast::{Form, Paint, Piece};
 use crate::direction::{Direction, direction};
 use crate::layout::{Anchor, Layout};
 use crate::measure::{Face, exact_width};
 use crate::shapes::number;
 use crate::wrap::wrap;
-
-/// The colours of a picture, named like the tokens of the page's style sheet.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Theme {
-    /// The background.
-    pub paper: &'static str,
-    /// Cards and hollow shapes.
-    pub panel: &'static str,
-    /// Text and outlines.
-    pub ink: &'static str,
-    /// Secondary text, timers.
-    pub soft: &'static str,
-    /// The names of crashed nodes.
-    pub faint: &'static str,
-    /// Outlines that matter less: crashed nodes, branches.
-    pub edge: &'static str,
-    /// Links and borders.
-    pub line: &'static str,
-    /// A subtle fill: the track of a timer arc, a compacted entry, a paused node.
-    pub shade: &'static str,
-    /// Watches.
-    pub accent: &'static str,
-    /// Healthy or successful.
-    pub good: &'static str,
-    /// Waiting, uncertain or slow.
-    pub warn: &'static str,
-    /// Failed, broken, cut.
-    pub bad: &'static str,
-    /// Text on the colour of a term.
-    pub on_term: &'static str,
-    /// The colours that terms cycle through.
-    pub terms: [&'static str; Tone::COLOURS],
-    /// The same colours for thin lines, which need more contrast to the paper.
-    pub term_lines: [&'static str; Tone::COLOURS],
-    /// The same colours outside the spotlight.
-    pub pale_terms: [&'static str; Tone::COLOURS],
-    /// The halo of a subject that has no colour of its own, and the fill of a warning.
-    pub plain_halo: &'static str,
-    /// The tints of a partition's sides: a plain one, one with a quorum, and one without.
-    pub washes: [&'static str; 3],
-    /// The scale of the picture, relative to its layout.
-    pub scale: u8,
-}
-
-const TERMS: [&str; Tone::COLOURS] = [
-    "#56B4E9", "#E69F00", "#009E73", "#CC79A7", "#F0E442", "#D55E00", "#A78BFA", "#A6D854",
-    "#C9A27E", "#FF9EB5", "#5FD0C5", "#E59BF0",
-];
-const DARK_TERMS: [&str; Tone::COLOURS] = [
-    "#2B8CC4", "#B57A00", "#009E73", "#BC5F93", "#9A8F00", "#D55E00", "#8B6BE8", "#6A9A1F",
-    "#A67B52", "#DB5F80", "#1F9A8F", "#BB5FCB",
-];
-const PALE_TERMS: [&str; Tone::COLOURS] = [
-    "#d7ebf3", "#f6e6c0", "#c4e6d9", "#f1dee5", "#f9f5ce", "#f3d8c0", "#e9e2f7", "#e8f3d2",
-    "#f0e7dc", "#fce6e8", "#d9f1eb", "#f6e5f5",
-];
-const PLAIN_HALO: &str = "#f0b429";
-
-impl Theme {
-    /// Dark on light.
-    pub const LIGHT: Self = Self {
-        paper: "#fbfaf6",
-        panel: "#ffffff",
-        ink: "#1b1f27",
-        soft: "#565e6c",
-        faint: "#666e7c",
-        edge: "#85898f",
-        line: "#dedad0",
-        shade: "#efece4",
-        accent: "#0b5cad",
-        good: "#00795a",
-        warn: "#a34900",
-        bad: "#b3261e",
-        on_term: "#15181d",
-        terms: TERMS,
-        term_lines: DARK_TERMS,
-        pale_terms: PALE_TERMS,
-        plain_halo: PLAIN_HALO,
-        washes: ["#e8eff7", "#e3f2ec", "#fbeedd"],
-        scale: 1,
-    };
-
-    /// Light on dark.
-    pub const DARK: Self = Self {
-        paper: "#101319",
-        panel: "#171b23",
-        ink: "#e9ecf2",
-        soft: "#a9b1c0",
-        faint: "#8f98a9",
-        edge: "#6c7688",
-        line: "#2c3340",
-        shade: "#222833",
-        accent: "#7db8ff",
-        good: "#4cc79f",
-        warn: "#ffb066",
-        bad: "#ff8a80",
-        on_term: "#15181d",
-        terms: TERMS,
-        term_lines: TERMS,
-        pale_terms: [
-            "#1f3647", "#3f3214", "#0c322d", "#392938", "#414122", "#3b2414", "#312d4a", "#313e26",
-            "#39322f", "#45323b", "#213d3f", "#3f3148",
-        ],
-        plain_halo: PLAIN_HALO,
-        washes: ["#1f2a38", "#14302a", "#33261a"],
-        scale: 1,
-    };
-
-    /// Black on white, for a projector: laid out for a small stage, then enlarged three times.
-    pub const PROJECTOR: Self = Self {
-        paper: "#ffffff",
-        panel: "#ffffff",
-        ink: "#000000",
-        soft: "#2b2f36",
-        faint: "#454a52",
-        edge: "#4a4a4a",
-        line: "#8a8a8a",
-        shade: "#d8d8d8",
-        accent: "#00448c",
-        good: "#00573f",
-        warn: "#7d3800",
-        bad: "#a3130c",
-        on_term: "#15181d",
-        terms: TERMS,
-        term_lines: DARK_TERMS,
-        pale_terms: PALE_TERMS,
-        plain_halo: PLAIN_HALO,
-        washes: ["#dbe8f7", "#d9f0e6", "#ffe7c7"],
-        scale: 3,
-    };
-
-    /// The theme of this name: `light`, `dark` or `projector`.
-    pub fn named(name: &str) -> Option<Self> {
-        match name {
-            "light" => Some(Self::LIGHT),
-            "dark" => Some(Self::DARK),
-            "projector" => Some(Self::PROJECTOR),
-            _ => None,
-        }
-    }
-
-    /// The fill of a body of this tone.
-    pub fn fill(&self, tone: Tone) -> &'static str {
-        match tone {
-            Tone::Term(0) | Tone::Plain => self.panel,
-            Tone::Term(_) | Tone::Value(_) => self.terms[tone.colour().unwrap_or(0)],
-            Tone::Good => self.good,
-            // The brown of a warning's text would pass for red in a body.
-            Tone::Warning => self.plain_halo,
-            Tone::Bad => self.bad,
-        }
-    }
-
-    /// The colour of a line or a message of this tone.
-    pub fn stroke(&self, tone: Tone) -> &'static str {
-        match tone {
-            Tone::Term(0) | Tone::Plain => self.soft,
-            Tone::Warning => self.warn,
-            Tone::Term(_) | Tone::Value(_) | Tone::Good | Tone::Bad => self.fill(tone),
-        }
-    }
-
-    /// The colour of a thin arrow of this tone.
-    pub fn arrow(&self, tone: Tone) -> &'static str {
-        match tone {
-            Tone::Term(1..) | Tone::Value(_) => self.term_lines[tone.colour().unwrap_or(0)],
-            Tone::Term(0) | Tone::Plain | Tone::Warning | Tone::Good | Tone::Bad => {
-                self.stroke(tone)
-            }
-        }
-    }
-
-    /// The colour of text on a body of this tone.
-    pub fn text_on(&self, tone: Tone) -> &'static str {
-        match tone {
-            Tone::Term(0) | Tone::Plain => self.ink,
-            Tone::Term(_) | Tone::Value(_) | Tone::Warning => self.on_term,
-            Tone::Good | Tone::Bad => self.panel,
-        }
-    }
-
-    /// The colour of text of this tone on the background.
-    pub fn text(&self, tone: Tone) -> &'static str {
-        match tone {
-            Tone::Term(_) | Tone::Value(_) | Tone::Plain => self.soft,
-            Tone::Good => self.good,
-            Tone::Warning => self.warn,
-            Tone::Bad => self.bad,
-        }
-    }
-}
 
 /// The stage as an SVG document.
 pub fn paint(scene: &Scene, layout: &Layout, theme: &Theme) -> String {
@@ -405,16 +217,24 @@ fn style(fill: &str, stroke: &str, width: f64, dashes: &str) -> String {
     )
 }
 
+fn write_pieces(out: &mut String, pieces: impl IntoIterator<Item = Piece>, theme: &Theme) {
+    for piece in pieces {
+        if let (Form::Text(text), Paint::Solid(colour)) = (&piece.form, piece.fill) {
+            let style = TextStyle::new(text.face, text.anchor, theme.colour(colour));
+            write_text(out, text.at, TextStyle { size: text.size, ..style }, &text.content);
+        } else {
+            let (name, attributes) = piece.element(|paint| theme.paint(paint));
+            let attributes = attributes.iter().map(|(name, value)| format!("{name}=\"{value}\""));
+            push(out, format_args!("<{name} {}/>", attributes.collect::<Vec<_>>().join(" ")));
+        }
+    }
+}
+
 fn write_box(out: &mut String, area: Rect, rounding: f64, style: &str) {
     let [x, y, width, height, rx] =
         [area.x, area.y, area.width, area.height, rounding.min(area.height / 2.0)].map(number);
     let size = format!("width=\"{width}\" height=\"{height}\" rx=\"{rx}\"");
     push(out, format_args!("<rect x=\"{x}\" y=\"{y}\" {size} {style}/>"));
-}
-
-fn write_cross(out: &mut String, at: Point, size: f64, colour: &str) {
-    let (path, style) = (crate::shapes::cross_path(at, size), style("none", colour, 1.8, "none"));
-    push(out, format_args!("<path d=\"{path}\" {style} stroke-linecap=\"round\"/>"));
 }
 
 fn write_text(out: &mut String, at: Point, style: TextStyle, text: &str) {

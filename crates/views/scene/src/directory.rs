@@ -36,7 +36,7 @@ impl DirectoryEntry {
 /// What a node uses a link for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Usage {
-    /// An open connection, such as one that keeps a list up to date: a faint, dashed line.
+    /// An open connection, such as one that keeps a list up to date: a faint line.
     Control,
     /// Requests that can succeed.
     Requests,

@@ -24,11 +24,11 @@ pub use comparison::{LogComparison, LogPlace, LogVerdict};
 pub use directory::{DirectoryEntry, Usage};
 pub use geometry::{Point, Rect, clamp};
 pub use model::{
-    Actor, ActorId, Backlog, ConsolePanel, Cut, Delivery, Dropped, FollowerProgress, Gauge,
-    GridCell, GridColumn, GridPanel, GridRow, Group, Lifecycle, Link, LinkState, LogCell, LogPanel,
-    LogRow, OldSession, Packet, PacketKind, Panel, QuorumPanel, QuorumPart, Scene, Shape,
-    StateLine, TablePanel, Tally, Tier, TimerArc, Tone, TreeChange, TreeCommand, TreeNode,
-    TreePanel, TreeShape, TreeStyle, TreeWatch, TreeWatcher, VoteMark, Window,
+    Actor, ActorId, Backlog, ConsolePanel, Cut, Delivery, Dropped, EntryState, FollowerProgress,
+    Gauge, GridCell, GridColumn, GridPanel, GridRow, Group, Lifecycle, Link, LinkState, LogCell,
+    LogPanel, LogRow, OldSession, Packet, PacketKind, Panel, QuorumPanel, QuorumPart, Scene, Shape,
+    Standing, StateLine, TablePanel, Tally, Thing, Tier, TimerArc, Tone, TreeChange, TreeCommand,
+    TreeNode, TreePanel, TreeShape, TreeStyle, TreeWatch, TreeWatcher, VoteMark, Window,
 };
 pub use order::Order;
 pub use partition::{Partition, QuorumVerdict, Side, SideQuorum};

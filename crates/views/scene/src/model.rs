@@ -8,7 +8,7 @@ mod tree;
 
 use std::fmt;
 
-pub use logs::{FollowerProgress, LogCell, LogPanel, LogRow};
+pub use logs::{EntryState, FollowerProgress, LogCell, LogPanel, LogRow};
 use serde::{Serialize, Serializer};
 pub use tree::{
     OldSession, TreeChange, TreeCommand, TreeNode, TreePanel, TreeShape, TreeStyle, TreeWatch,
@@ -64,8 +64,8 @@ pub struct Scene {
     pub latencies: Vec<Latency>,
     /// The system's name for the epochs that [`Tone::Term`] colours: `term`, `epoch`.
     pub epoch_name: &'static str,
-    /// The roles of servers by their outline, for the legend.
-    pub roles: &'static [(Shape, &'static str)],
+    /// The system's names for the standings of servers: `Primary`, `Backup`.
+    pub roles: &'static [(Standing, &'static str)],
     /// A notice that every picture of this run must show; may be empty.
     pub notice: String,
     /// The panels beside the stage: logs, tables.
@@ -73,12 +73,12 @@ pub struct Scene {
     /// The log entries that nodes have just compared, newest first.
     #[serde(skip)]
     pub comparisons: Vec<LogComparison>,
+    /// The entries that are committed although their node does not know it, by node and index.
+    #[serde(skip)]
+    pub unknown_commits: Vec<(ActorId, u64)>,
     /// Whether the logs show nextIndex and matchIndex, with a legend.
     #[serde(skip)]
     pub shows_next_index: bool,
-    /// Whether the labels leave out what is implied, so that the nodes can be larger.
-    #[serde(skip)]
-    pub is_terse: bool,
     /// Whether a lesson wants the logs or the table without the nodes: see [`Self::table_alone`].
     #[serde(skip)]
     pub hides_cluster: bool,
@@ -112,8 +112,14 @@ pub struct Actor {
     pub display_name: String,
     /// Server or client.
     pub group: Group,
-    /// The outline, which shows the role without relying on colour.
+    /// The kind of node, which never changes.
     pub shape: Shape,
+    /// Whether it leads, or tries to.
+    pub standing: Standing,
+    /// Whether it deviates from the protocol on purpose.
+    pub is_byzantine: bool,
+    /// Whether it can do nothing until an fsync completes.
+    pub waits_for_disk: bool,
     /// The role, usually in one word: `Leader`, `Follower`.
     pub role: String,
     /// The noun of a role that says more: `Replica`, for `Replica of s1`.
@@ -135,7 +141,7 @@ pub struct Actor {
     pub timers: Vec<TimerArc>,
     /// A candidate's votes, one for each server. Only the text painter shows refusals.
     pub votes: Vec<VoteMark>,
-    /// Whether the node is one of a quorum that has chosen a value. The quorum is shaded.
+    /// Whether the node is one of a quorum that has chosen a value. It has a halo.
     pub in_quorum: bool,
     /// Whether the node is one of a quorum that has just been completed. It has a halo.
     #[serde(skip)]
@@ -144,8 +150,10 @@ pub struct Actor {
     pub is_leader: bool,
     /// The formatted epoch, if the node has one: `4`, or `1.2` for a ballot.
     pub epoch: Option<String>,
-    /// The main line of a [`Shape::Box`]: `lock = c2`.
+    /// The thing that it keeps for others, in words: `lock = c2`.
     pub headline: String,
+    /// What kind of thing that is. A node that can keep one says so at all times, for its room.
+    pub thing: Option<Thing>,
     /// A short label for the violation that involves the node: `stale write`. Empty if there is
     /// none.
     pub alert: String,
@@ -186,6 +194,18 @@ impl Actor {
         lines.chain(self.caption.iter().filter(|_| self.state.is_empty()))
     }
 
+    /// The text under its name where there is room to spell it out: `term 4` for `t4`.
+    pub fn long_mark(&self, epoch_name: &str) -> Option<String> {
+        let number = self.mark.trim_start_matches(char::is_alphabetic);
+        (!number.is_empty() && !self.has_value_mark()).then(|| format!("{epoch_name} {number}"))
+    }
+
+    /// Whether its mark is the value whose colour it has, and not its epoch.
+    pub fn has_value_mark(&self) -> bool {
+        let is_epoch = self.epoch.as_ref().is_some_and(|epoch| self.mark.get(1..) == Some(epoch));
+        matches!(self.tone, Tone::Value(_)) && !is_epoch
+    }
+
     /// What its label says besides its name and its role.
     pub fn facts(&self) -> Vec<String> {
         let texts = self.state_texts().chain([&*self.headline, &*self.alert]);
@@ -206,7 +226,7 @@ pub struct StateLine {
     /// Whether the line tells how far the node has committed, which a lesson can hide.
     #[serde(skip)]
     pub is_commit_index: bool,
-    /// Whether the log or the shape says the same, so that a playground leaves it out.
+    /// Whether the log or the shape says the same, so that a label usually leaves it out.
     #[serde(skip)]
     pub is_implied: bool,
 }
@@ -264,6 +284,15 @@ impl Tally {
         format!("{} of {}, needs {}", self.have, self.of, self.need)
     }
 
+    /// The count alone, beside dots that show how many are needed: `2 votes`.
+    pub fn brief(&self) -> String {
+        match (self.have, self.label.strip_suffix("ies"), self.label.strip_suffix('s')) {
+            (1, Some(stem), _) => format!("1 {stem}y"),
+            (1, None, Some(singular)) => format!("1 {singular}"),
+            _ => format!("{} {}", self.have, self.label),
+        }
+    }
+
     /// What is counted, and the numbers: `votes: 2 of 5, needs 3`.
     pub fn describe(&self) -> String {
         format!("{}: {}", self.label, self.count())
@@ -293,22 +322,49 @@ pub enum Group {
     Client,
 }
 
-/// The outline of an actor.
+/// The kind of an actor. Each has one shape, in every system.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub enum Shape {
-    /// A leader.
-    Hexagon,
-    /// A follower.
+    /// A disc.
     #[default]
-    Circle,
-    /// A candidate.
-    Diamond,
-    /// A Byzantine node, drawn with spikes.
-    Spiked,
-    /// A client.
-    Card,
-    /// A node of a tier that stores data, with its label inside. It stays a box while it is down.
-    Box,
+    Server,
+    /// A laptop.
+    Client,
+    /// A cylinder: the storage that a lock protects.
+    Storage,
+}
+
+/// Whether an actor leads or holds the lock.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+pub enum Standing {
+    /// It does not.
+    #[default]
+    Ordinary,
+    /// It asks for votes, and has a raised hand.
+    Candidate,
+    /// It does, and wears a crown.
+    Leader,
+    /// It only believes so, and its crown is hollow.
+    Deposed,
+}
+
+impl Standing {
+    /// The standing as the actor itself sees it.
+    #[must_use]
+    pub const fn believed(self) -> Self {
+        if matches!(self, Self::Deposed) { Self::Leader } else { self }
+    }
+}
+
+/// What a node keeps for others. It is drawn on a card beside the node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub enum Thing {
+    /// A lock that a client holds.
+    Lock,
+    /// A lock that nobody holds.
+    OpenLock,
+    /// The last write.
+    Write,
 }
 
 /// A semantic colour, which a theme maps to an actual colour.
@@ -414,7 +470,7 @@ pub struct Packet {
     pub due_us: u64,
     /// The message type as one letter, for lists: `A`, `V`.
     pub letter: char,
-    /// A request is drawn filled, a reply hollow.
+    /// Request or reply.
     pub kind: PacketKind,
     /// The semantic colour.
     pub tone: Tone,
@@ -489,11 +545,11 @@ impl Scene {
 /// Request or reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum PacketKind {
-    /// A request, drawn filled.
+    /// A request.
     Request,
-    /// A positive reply, drawn hollow.
+    /// A positive reply, drawn with a tick.
     Granted,
-    /// A negative reply, drawn hollow and red, with a cross.
+    /// A negative reply, drawn red, with a cross.
     Refused,
 }
 

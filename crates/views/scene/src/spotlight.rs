@@ -53,7 +53,7 @@ pub struct Spotlight {
     pub context: Vec<Subject>,
     /// The roles and the [facts](Actor::facts) of subjects that the sentence names.
     pub facts: Vec<(ActorId, String)>,
-    /// Whether an author has written the stop. Only then may the facts of its subjects grow.
+    /// Whether an author has written the stop. Only then are the facts of its subjects stressed.
     pub is_written: bool,
 }
 
@@ -111,18 +111,6 @@ impl Spotlight {
         }
     }
 
-    /// The prominence of an entry in the log of `actor`. Unless the spotlight is on an entry, it
-    /// recedes only with its node.
-    pub fn of_cell(&self, actor: ActorId, cell: &LogCell) -> Prominence {
-        if self.subjects.iter().any(|it| matches!(it, Subject::Entry(_))) {
-            self.prominence(&Subject::Entry(cell.name.clone()))
-        } else if self.of_actor(actor) == Prominence::Receded {
-            Prominence::Receded
-        } else {
-            Prominence::Normal
-        }
-    }
-
     /// The prominence of a row of a table. A round recedes only if the spotlight is on another.
     pub fn of_row(&self, row: &GridRow) -> Prominence {
         let is_round = |subject: &Subject| matches!(subject, Subject::Round(_));
@@ -141,7 +129,7 @@ impl Spotlight {
 impl Scene {
     /// The colour of the halo of a node, if it has one.
     pub fn halo_of(&self, actor: &Actor) -> Option<Tone> {
-        if actor.is_counted {
+        if actor.is_counted || actor.in_quorum {
             Some(Tone::Good)
         } else if self.spotlight.of_actor(actor.id) == Prominence::Highlighted {
             Some(self.tone_of(&Subject::Actor(actor.id)).unwrap_or_default())
@@ -160,17 +148,24 @@ impl Scene {
         Some(Tone::of_client(number))
     }
 
+    /// The colour of a node's body. That of a client tells it from the others, and its label says
+    /// how it fares.
+    pub fn body_tone(&self, actor: &Actor) -> Tone {
+        match (actor.shape, actor.tone) {
+            _ if actor.is_byzantine => Tone::Bad,
+            (Shape::Server, tone) => tone,
+            (Shape::Client, own @ Tone::Value(_)) => own,
+            (Shape::Client, _) => self.client_tone(actor.id).unwrap_or_default(),
+            (Shape::Storage, _) => Tone::Plain,
+        }
+    }
+
     /// The colour in which a subject is drawn, or `None` if the scene does not have it.
     pub fn tone_of(&self, subject: &Subject) -> Option<Tone> {
         match subject {
             Subject::Actor(id) => {
                 let actor = self.actor(*id).filter(|actor| !actor.is_hidden)?;
-                Some(match actor.shape {
-                    _ if actor.lifecycle.is_down() => Tone::Bad,
-                    Shape::Spiked => Tone::Bad,
-                    Shape::Card | Shape::Box => self.client_tone(*id).unwrap_or_default(),
-                    Shape::Hexagon | Shape::Circle | Shape::Diamond => actor.tone,
-                })
+                Some(if actor.lifecycle.is_down() { Tone::Bad } else { self.body_tone(actor) })
             }
             Subject::Link(a, b) => self.channels.contains(&(*a, *b)).then_some(Tone::Plain),
             Subject::Packet(id) => self.packets.iter().find(|it| it.id == *id).map(|it| it.tone),
@@ -184,7 +179,10 @@ impl Scene {
             }
             Subject::Key(path) => self.panels.iter().find_map(|panel| {
                 let Panel::Tree(tree) = panel else { return None };
-                tree.nodes.iter().find(|node| node.path == *path).map(|node| node.tone)
+                let node = tree.nodes.iter().find(|node| node.path == *path)?;
+                let owner = node.owner.and_then(|owner| tree.watchers.get(owner as usize));
+                let own = owner.and_then(|owner| self.client_tone(owner.actor));
+                Some(own.filter(|_| node.tone != Tone::Bad).unwrap_or(node.tone))
             }),
             Subject::Round(_) => self.panels.iter().find_map(|panel| {
                 let Panel::Grid(grid) = panel else { return None };

@@ -49,6 +49,8 @@ pub struct Lane {
     pub name: String,
     /// Whether it is a server or a client.
     pub group: Group,
+    /// How the cast draws it.
+    pub shape: scene::Shape,
     /// The index of its tier, in a system that has tiers.
     pub tier: Option<usize>,
 }
@@ -182,6 +184,7 @@ impl Diagram {
             id: actor.name.clone(),
             name: actor.shown_name().to_owned(),
             group: actor.group,
+            shape: actor.shape,
             tier: tier(actor.id),
         });
         Self { lanes: lanes.collect(), ..Self::default() }

@@ -20,8 +20,10 @@ mod waves;
 use std::collections::BTreeSet;
 
 use protocol::NodeId;
+use render::cast;
 use render::layout::Anchor;
 use render::measure::{Face, width};
+use render::shapes::text_centre;
 use render::svg::Theme;
 use run_format::{Arrangement, Detail, Overlay, SavedRun, Trigger};
 use scene::geometry::to_f64;
@@ -45,6 +47,8 @@ const SLOW_UNIT_MIN: f64 = 60.0;
 const FITTED_ZOOM_MIN: f64 = 0.3;
 /// The margins around the lanes: names, headings, the playhead, times.
 const LEFT: f64 = 52.0;
+/// The radius of the shape at the head of a lane.
+const HEAD_RADIUS: f64 = 16.0;
 const TOP: f64 = 26.0;
 const RIGHT: f64 = 22.0;
 const BOTTOM: f64 = 23.0;
@@ -546,6 +550,16 @@ impl Painter<'_> {
         }
     }
 
+    /// The shape around the name of a lane and its centre, if the lanes are far enough apart and all
+    /// go by short ids.
+    fn lane_head(&self, node: ActorId) -> Option<(scene::Shape, Point)> {
+        let mut lanes = self.diagram.lanes.iter().filter(|lane| self.lanes.contains(&lane.node));
+        let has_room = 2.0 * HEAD_RADIUS + 2.0 <= self.pitch()
+            && lanes.clone().all(|lane| lane.name == lane.id && lane.id.len() <= 3);
+        let lane = lanes.find(|lane| has_room && lane.node == node)?;
+        Some((lane.shape, Point::new(self.area.x - LEFT / 2.0 - 2.0, self.y(node))))
+    }
+
     /// The names of the lanes, which cover what has scrolled out, and the times.
     fn frame(&mut self) {
         let (theme, area) = (self.theme, self.area);
@@ -553,12 +567,25 @@ impl Painter<'_> {
         self.block(margin, 0.0, Pen::fill(theme.paper, 1.0), None);
         self.name_halos();
         for node in self.lanes.clone() {
-            let at = Point::new(area.x - 12.0, self.y(node) + 4.5);
+            let (mut middle, mut anchor) = (Point::new(area.x - 12.0, self.y(node)), Anchor::End);
+            if let Some((shape, centre)) = self.lane_head(node) {
+                let figure = cast::Figure { shape, ..cast::Figure::default() };
+                for piece in figure.pieces(centre, HEAD_RADIUS) {
+                    self.drawing.items.extend(Item::of(&piece, theme));
+                }
+                (middle, anchor) = (text_centre(shape, centre, HEAD_RADIUS), Anchor::Middle);
+            }
             let ink = match self.view.level {
                 Level::Detailed => theme.at(self.view.spotlight.of_actor(node)).ink,
                 Level::Figure => theme.ink,
             };
-            self.text(at, Anchor::End, self.face(Face::Role), ink, self.diagram.name(node));
+            self.text(
+                middle.offset(0.0, 4.5),
+                anchor,
+                self.face(Face::Role),
+                ink,
+                self.diagram.name(node),
+            );
         }
         if self.view.level == Level::Detailed || self.view.scale == Scale::Linear {
             self.time_axis();

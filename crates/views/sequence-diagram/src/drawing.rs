@@ -2,6 +2,7 @@
 
 use std::fmt::Write as _;
 
+use render::cast::{Form, Paint, Piece};
 use render::layout::Anchor;
 use render::measure::Face;
 use render::shapes::{number, points};
@@ -60,6 +61,38 @@ pub enum Item {
         /// The text.
         text: String,
     },
+}
+
+impl Item {
+    /// A piece of the cast. It must have plain colours, and be no icon.
+    pub(crate) fn of(piece: &Piece, theme: &Theme) -> Vec<Self> {
+        let plain =
+            |paint| if let Paint::Solid(it) = paint { Some(theme.colour(it)) } else { None };
+        let fill = plain(piece.fill).map(|colour| Pen::fill(colour, 1.0));
+        let edge = plain(piece.stroke).map(|colour| Pen::new(colour, piece.width));
+        let lines = |points: &[Point]| -> Vec<Self> {
+            let line = |ends: &[Point]| Some(Self::Line(ends[0], ends[1], edge?));
+            points.windows(2).filter_map(line).collect()
+        };
+        match (&piece.form, fill) {
+            (&Form::Circle(centre, radius), Some(fill)) => {
+                vec![Self::Box { area: Rect::square(centre, radius), radius, fill, edge }]
+            }
+            (&Form::Box(area, corner), Some(fill)) => {
+                vec![Self::Box { area, radius: corner.min(area.height / 2.0), fill, edge }]
+            }
+            (Form::Polygon(corners), Some(fill)) => {
+                let outline = lines(&[&corners[..], &corners[..1]].concat());
+                [vec![Self::Polygon(corners.clone(), fill)], outline].concat()
+            }
+            (Form::Line(points), _) => lines(points),
+            (Form::Text(text), Some(Pen { colour, .. })) => {
+                let (at, anchor, face) = (text.at, text.anchor, text.face);
+                vec![Self::Text { at, anchor, face, colour, text: text.content.clone() }]
+            }
+            (Form::Icon(..), _) | (_, None) => Vec::new(),
+        }
+    }
 }
 
 /// The style of a line or a fill.

@@ -1,7 +1,8 @@
 //! How a system presents its nodes, its messages, and its notes: the decisions that nodes report.
 
 use scene::{
-    ActorId, DirectoryEntry, Gauge, PacketKind, Shape, StateLine, Tally, Tone, Usage, VoteMark,
+    ActorId, DirectoryEntry, Gauge, PacketKind, Standing, StateLine, Tally, Thing, Tone, Usage,
+    VoteMark,
 };
 use sim::Sentence;
 
@@ -12,8 +13,10 @@ pub struct NodeView {
     pub role: String,
     /// See [`scene::Actor::role_noun`].
     pub role_noun: Option<String>,
-    /// Overrides the shape of its role.
-    pub shape: Option<Shape>,
+    /// Whether it is the storage that a lock protects, and neither a server nor a client.
+    pub is_storage: bool,
+    /// Overrides the standing of its role, as for a client that holds a lock.
+    pub standing: Option<Standing>,
     /// Overrides its epoch as [`scene::Actor::mark`].
     pub mark: Option<String>,
     /// See [`scene::Actor::value`].
@@ -22,6 +25,8 @@ pub struct NodeView {
     pub tone: Option<Tone>,
     /// See [`scene::Actor::headline`].
     pub headline: String,
+    /// See [`scene::Actor::thing`].
+    pub thing: Option<Thing>,
     /// See [`scene::Actor::alert`].
     pub alert: String,
     /// See [`scene::Actor::gauge`].

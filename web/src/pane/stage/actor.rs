@@ -1,18 +1,19 @@
-//! Draws servers and clients. Outline, label and colour each show the role, so none is essential.
+//! Draws servers and clients, and makes them buttons.
 
-use render::layout::{Body, Label, Placement};
-use render::shapes;
-use render::shapes::{Outline, number};
-use scene::{Actor, ActorId, Lifecycle, Point, Rect, Scene, Shape, Subject, Tone};
+use render::cast::{self, NodeDrawing, Paint};
+use render::layout::{EntryBar, GaugeBar, Placement};
+use render::shapes::{self, number};
+use scene::{Actor, ActorId, Lifecycle, Point, Rect, Scene, Subject};
 use view_model::Selection;
-use yew::{AttrValue, Callback, Classes, Html, Properties, classes, function_component, html};
+use yew::{AttrValue, Callback, Html, Properties, classes, function_component, html};
 
-use super::{Picture, actor_id, label, tile, timer_arc_id};
+use super::pieces::{keyed, pieces};
+use super::{Picture, actor_id, bar_id, gauge_ids, label, tile, timer_arc_id};
 use crate::ports::gauges::arc_dashes;
 use crate::ui::intent::{Intent, ViewIntent};
 use crate::ui::slot::Slot;
 use crate::ui::spotlight::prominence_class;
-use crate::ui::widgets::{on_enter, tone_class};
+use crate::ui::widgets::on_enter;
 
 /// Draws every placed actor, in reading order.
 pub(super) fn actors(props: &Picture, intent: &Callback<Intent>) -> Vec<Html> {
@@ -71,22 +72,14 @@ struct Handle {
 /// All that the drawing of an actor depends on.
 #[derive(PartialEq)]
 struct Look {
-    classes: [Option<&'static str>; 5],
+    classes: [Option<&'static str>; 4],
     opacity: Option<f64>,
-    halo: Option<(Rounded, Option<Tone>)>,
-    shape: Shape,
-    body: Body,
     centre: Point,
-    in_quorum: bool,
-    /// The classes and the area of its frame, in a tier.
-    tile: Option<(Classes, Rect)>,
+    radius: f64,
+    drawing: NodeDrawing,
     dial: Option<Dial>,
-    /// The position and the size of the badge of a paused node.
-    pause_badge: Option<(Point, f64)>,
-    /// The texts in its body, each with its baseline and its size.
-    name: Option<(String, (Point, f64))>,
-    mark: Option<(String, (Point, f64))>,
-    label: Label,
+    gauge: Option<GaugeBar>,
+    bars: Vec<EntryBar>,
     /// The time of a thumbnail. `None` on a live stage, where each frame updates the gauges.
     thumbnail_us: Option<u64>,
 }
@@ -96,55 +89,31 @@ struct Look {
 enum Dial {
     /// Every frame paints its length.
     Live,
-    /// In a thumbnail, it has these dashes.
-    Still(String),
+    /// In a thumbnail, it has this part left.
+    Still(f64),
 }
 
 impl Look {
     fn new(props: &Picture, actor: &Actor, placement: &Placement) -> Self {
         let scene = &props.frame.scene;
-        let prominence = scene.spotlight.of_actor(actor.id);
-        let halo = scene
-            .halo_of(actor)
-            .map(|tone| (render::spotlight::node_halo(&props.layout, placement), Some(tone)));
-        let dial = props.layout.timer(actor).map(|timer| {
-            if props.is_thumbnail {
-                Dial::Still(arc_dashes(shapes::remaining(timer, scene.at_us)))
-            } else {
-                Dial::Live
-            }
+        let dial = props.layout.timer(actor).map(|timer| match props.is_thumbnail {
+            true => Dial::Still(shapes::remaining(timer, scene.at_us)),
+            false => Dial::Live,
         });
-        let inscription = placement.inscription(actor);
-        let owned = |(text, position): (&str, _)| (text.to_owned(), position);
-        // A client's box has its own colour or none. Its label says how it fares.
-        let tone = match actor.shape {
-            Shape::Card => scene.client_tone(actor.id).unwrap_or_default(),
-            Shape::Circle | Shape::Hexagon | Shape::Diamond | Shape::Spiked | Shape::Box => {
-                actor.tone
-            }
-        };
         Self {
             classes: [
-                Some(tone_class(tone)),
-                Some(lifecycle_class(actor.lifecycle)),
-                shape_class(actor.shape),
-                (!actor.alert.is_empty()).then_some("has-alert"),
-                prominence_class(prominence),
+                actor.lifecycle.is_down().then_some("is-crashed"),
+                (actor.shape == scene::Shape::Client).then_some("is-client"),
+                actor.in_quorum.then_some("in-quorum"),
+                prominence_class(scene.spotlight.of_actor(actor.id)),
             ],
             opacity: props.layout.opacity(actor.id),
-            halo,
-            shape: actor.shape,
-            body: placement.body,
             centre: placement.centre,
-            in_quorum: actor.in_quorum,
-            tile: scene
-                .has_tiers()
-                .then(|| (tile::frame_classes(actor, placement), placement.frame)),
+            radius: placement.radius,
+            drawing: NodeDrawing::new(scene, &props.layout, actor, placement),
             dial,
-            pause_badge: (actor.lifecycle == Lifecycle::Paused).then(|| placement.badge()),
-            name: inscription.map(|inscription| owned(inscription.main)),
-            mark: inscription.and_then(|inscription| inscription.mark).map(owned),
-            label: placement.label.clone(),
+            gauge: placement.label.gauge.clone(),
+            bars: placement.label.bars.clone(),
             thumbnail_us: props.is_thumbnail.then_some(scene.at_us),
         }
     }
@@ -154,23 +123,25 @@ impl Look {
 #[function_component]
 fn Node(props: &NodeProps) -> Html {
     let NodeProps { slot, id, look, handle, ring, .. } = props;
-    // A tile has the tooltip of its node.
-    let line =
-        if handle.is_some() && look.tile.is_none() { label::explained_line } else { label::line };
+    let words = match handle {
+        Some(_) => keyed(&look.drawing.words, label::explained),
+        None => pieces(&look.drawing.words),
+    };
+    let bar = |(index, bar)| label::entry_bar(bar, bar_id(*slot, *id, index), look.thumbnail_us);
     html! {
         <g
             class={classes!("actor", look.classes.as_slice())}
             opacity={look.opacity.map(number)}
             data-subject={handle.as_ref().map(|_| Subject::Actor(*id).to_string())}
         >
-            if let Some(((area, rounding), tone)) = look.halo {
-                { tile::rounded(classes!("halo", tone.map(tone_class)), area, rounding, None) }
-            }
+            { pieces(&look.drawing.ground) }
             if let Some(handle) = handle { { clickable(props, handle) } } else { { body(props) } }
             <g class="words" aria-hidden="true">
-                if let Some(name) = &look.name { { inscription("name", name) } }
-                if let Some(mark) = &look.mark { { inscription("term", mark) } }
-                { label::view(&look.label, *slot, *id, look.thumbnail_us, line) }
+                { words }
+                <>{ for look.bars.iter().enumerate().map(bar) }</>
+                if let Some(bar) = &look.gauge {
+                    { label::gauge(bar, gauge_ids(*slot, *id), look.thumbnail_us) }
+                }
             </g>
             if let Some((area, rounding)) = *ring {
                 { tile::rounded(classes!("chosen"), area, rounding, None) }
@@ -183,11 +154,14 @@ fn body(props: &NodeProps) -> Html {
     let look = &props.look;
     html! {
         <>
-            if let Some((class, area)) = &look.tile {
-                { tile::rounded(class.clone(), *area, 10.0, None) }
-            }
-            if let Body::Node { radius } = look.body { { node(props, radius) } }
-            if let Some(badge) = look.pause_badge { { pause_bars(badge) } }
+            <circle
+                class="touch"
+                cx={number(look.centre.x)}
+                cy={number(look.centre.y)}
+                r={number(shapes::outer_radius(look.radius))}
+            />
+            if let Some(dial) = &look.dial { { timer_arc(props, dial) } }
+            { pieces(&look.drawing.body) }
         </>
     }
 }
@@ -233,71 +207,23 @@ fn accessible_name(actor: &Actor, scene: &Scene) -> String {
     parts.extend(actor.state_texts());
     parts.extend(tally.as_deref());
     parts.push(&actor.alert);
+    parts.extend((actor.standing == scene::Standing::Deposed).then_some("deposed"));
     parts.extend(actor.in_quorum.then_some(Actor::IN_QUORUM));
     parts.retain(|part| !part.is_empty());
     parts.dedup();
     parts.join(", ")
 }
 
-fn lifecycle_class(lifecycle: Lifecycle) -> &'static str {
-    match lifecycle {
-        Lifecycle::Up => "is-up",
-        Lifecycle::Crashed | Lifecycle::Wiped => "is-crashed",
-        Lifecycle::Paused => "is-paused",
-    }
-}
-
-/// The class that colours a node of this shape.
-pub(crate) fn shape_class(shape: Shape) -> Option<&'static str> {
-    match shape {
-        Shape::Hexagon => Some("is-hexagon"),
-        Shape::Spiked => Some("is-byzantine"),
-        Shape::Card => Some("is-client"),
-        Shape::Circle | Shape::Diamond | Shape::Box => None,
-    }
-}
-
-fn node(props: &NodeProps, radius: f64) -> Html {
-    let (look, centre) = (&props.look, props.look.centre);
-    let (x, y) = (number(centre.x), number(centre.y));
-    let body = match shapes::outline(look.shape, centre, radius) {
-        Outline::Circle => {
-            html! { <circle class="body" cx={x.clone()} cy={y.clone()} r={number(radius)} /> }
-        }
-        Outline::Polygon(points) => html! { <polygon class="body" {points} /> },
-        Outline::Box(area) => tile::rounded(classes!("body"), area, 7.0, None),
-    };
-    html! {
-        <>
-            <circle
-                class={classes!("touch", look.in_quorum.then_some("in-quorum"))}
-                cx={x}
-                cy={y}
-                r={number(shapes::outer_radius(radius))}
-            />
-            { for look.dial.iter().map(|dial| timer_arc(props, dial, radius)) }
-            { body }
-        </>
-    }
-}
-
-fn inscription(class: &'static str, (text, (at, size)): &(String, (Point, f64))) -> Html {
-    html! {
-        <text {class} x={number(at.x)} y={number(at.y)} font-size={number(*size)}>
-            { text.clone() }
-        </text>
-    }
-}
-
-fn timer_arc(props: &NodeProps, dial: &Dial, radius: f64) -> Html {
+fn timer_arc(props: &NodeProps, dial: &Dial) -> Html {
+    let radius = props.look.radius;
     let centre = props.look.centre;
     let arc_radius = number(shapes::arc_radius(radius));
     let (x, y) = (number(centre.x), number(centre.y));
     let rotation = format!("rotate(-90 {x} {y})");
     let width = number(shapes::arc_width(radius));
-    let (id, dashes) = match dial {
+    let (id, remaining) = match dial {
         Dial::Live => (Some(timer_arc_id(props.slot, props.id)), None),
-        Dial::Still(dashes) => (None, Some(dashes.clone())),
+        Dial::Still(remaining) => (None, Some(*remaining)),
     };
     html! {
         <>
@@ -311,7 +237,8 @@ fn timer_arc(props: &NodeProps, dial: &Dial, radius: f64) -> Html {
             <circle
                 class="dial"
                 {id}
-                stroke-dasharray={dashes}
+                stroke={remaining.map(|it| Paint::from(cast::timer_colour(it)).css())}
+                stroke-dasharray={remaining.map(arc_dashes)}
                 cx={x}
                 cy={y}
                 r={arc_radius}
@@ -323,33 +250,9 @@ fn timer_arc(props: &NodeProps, dial: &Dial, radius: f64) -> Html {
     }
 }
 
-/// A badge with two bars for a paused node, which keeps its memory and does nothing.
-fn pause_bars((at, size): (Point, f64)) -> Html {
-    let bar = |offset: f64| {
-        html! {
-            <rect
-                class="bar"
-                x={number(at.x + offset)}
-                y={number(at.y - size * 0.55)}
-                width={number(size * 0.32)}
-                height={number(size * 1.1)}
-            />
-        }
-    };
-    html! {
-        <g class="paused-badge">
-            <circle class="badge" cx={number(at.x)} cy={number(at.y)} r={number(size)} />
-            { bar(-size * 0.46) }
-            { bar(size * 0.14) }
-        </g>
-    }
-}
-
 fn selection_ring(props: &Picture, placement: &Placement) -> Rounded {
     if props.layout.tree.is_some() {
         render::spotlight::node_halo(&props.layout, placement)
-    } else if placement.is_framed {
-        (placement.frame.inflated(3.0), 13.0)
     } else {
         (placement.bounds().inflated(2.0), f64::MAX)
     }

@@ -60,10 +60,10 @@ fn Link(props: &LinkProps) -> Html {
         Some(LinkState::CutOneWay) => "link cut one-way",
         Some(LinkState::Slow) => "link slow",
     };
-    let usage = line.usage.map(|usage| match usage {
-        Usage::Control => "is-control",
-        Usage::Requests => "is-requests",
-        Usage::Failures => "is-failures",
+    let usage = line.usage.and_then(|usage| match usage {
+        Usage::Control => None,
+        Usage::Requests => Some("is-requests"),
+        Usage::Failures => Some("is-failures"),
     });
     html! {
         <g

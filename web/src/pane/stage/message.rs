@@ -1,23 +1,20 @@
 //! Draws messages in a static picture. On a live stage they move, so they are painted on a canvas.
 
-use render::layout::{Counter, Layout, Marker, Pill, Traffic};
-use render::shapes::{number, points};
-use scene::{Packet, PacketKind, Scene};
-use yew::{Classes, Html, classes, html};
+use render::cast::{self, Trails};
+use render::layout::{Counter, Layout, Traffic};
+use render::shapes::number;
+use scene::Scene;
+use yew::{Classes, Html, html};
 
+use super::pieces::element;
 use super::tile::rounded;
-use crate::ui::widgets::tone_class;
 
 /// A dot for each message, and a labelled pill for each broadcast.
 pub(crate) fn messages(scene: &Scene, layout: &Layout) -> Html {
     let traffic = Traffic::from_scene(scene, layout);
-    let class = |marker: &Marker| class(&scene.packets[marker.packet]);
-    html! {
-        <>
-            { for traffic.markers().iter().map(|marker| dot(marker, class(marker))) }
-            { for traffic.pills().iter().map(|it| pill(it, class(&it.marker))) }
-        </>
-    }
+    let dots = traffic.markers().iter().flat_map(|it| cast::dot(scene, layout, it, Trails::Short));
+    let pills = traffic.pills().iter().flat_map(|pill| cast::pill(scene, layout, pill));
+    html! { <g class="packet">{ for dots.chain(pills).map(|piece| element(&piece)) }</g> }
 }
 
 /// The count of the messages to a node that are not drawn. It is static even on a live stage.
@@ -27,35 +24,6 @@ pub(super) fn counter(counter: &Counter) -> Html {
         <g class="backlog" aria-hidden="true">
             { rounded(Classes::new(), counter.area, Counter::CORNER, None) }
             <text x={number(at.x)} y={number(at.y)}>{ counter.text.clone() }</text>
-        </g>
-    }
-}
-
-fn class(packet: &Packet) -> Classes {
-    let kind = match packet.kind {
-        PacketKind::Request => "is-request",
-        PacketKind::Granted => "is-reply",
-        PacketKind::Refused => "is-refusal",
-    };
-    classes!("packet", kind, tone_class(packet.tone), packet.tag.is_empty().then_some("is-faint"))
-}
-
-fn dot(marker: &Marker, class: Classes) -> Html {
-    let at = marker.pose.point;
-    html! {
-        <g {class}><circle cx={number(at.x)} cy={number(at.y)} r={number(marker.radius)} /></g>
-    }
-}
-
-fn pill(pill: &Pill, class: Classes) -> Html {
-    let at = pill.baseline();
-    html! {
-        <g {class}>
-            { rounded(Classes::new(), pill.area, pill.area.height, None) }
-            <text x={number(at.x)} y={number(at.y)} font-size={number(pill.size())}>
-                { pill.text.clone() }
-            </text>
-            <polygon points={points(&pill.arrow())} />
         </g>
     }
 }

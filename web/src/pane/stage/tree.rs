@@ -1,23 +1,19 @@
-//! Draws a tree of keys or znodes behind the servers and clients. Outlines show a node's lifetime,
-//! and arrows the watches. `render::layout::tree` computes the positions and the text.
+//! Draws a tree of keys or znodes behind the servers and clients, and makes its cards buttons.
 
-use render::layout::tree::{
-    LineKind, MarkKind, TreeCard, TreeItem, TreeLayout, TreeLine, TreeMark, TreeText,
-};
-use render::measure::Face;
-use render::shapes::{number, points};
-use scene::{Subject, TreeChange, TreeShape};
+use render::cast::tree as cast;
+use render::layout::tree::{LineKind, TreeCard, TreeItem, TreeLayout, TreeLine};
+use scene::{Subject, TreeChange};
 use view_model::Selection;
 use yew::{Callback, Html, Properties, classes, function_component, html};
 
 use super::label::gauge;
-use super::tile::rounded;
+use super::pieces::{element, pieces};
 use super::{Picture, gauge_ids};
 use crate::ports::gauges::translation;
 use crate::ui::intent::{Intent, ViewIntent};
 use crate::ui::slot::Slot;
 use crate::ui::spotlight::prominence_class;
-use crate::ui::widgets::{on_enter, tone_class};
+use crate::ui::widgets::on_enter;
 
 /// The id of the selected card.
 pub(crate) const fn selected_card_id(slot: Slot) -> &'static str {
@@ -56,8 +52,8 @@ pub(super) fn tree(tree: &TreeLayout, picture: &Picture, intent: &Callback<Inten
     html! {
         <g class="tree">
             <g aria-hidden="true">
-                <path class="tree-area" d={tree.area.clone()} />
-                <g>{ for tree.marks.iter().map(mark) }</g>
+                <path class="tree-area" d={tree.area.clone()} fill={cast::AREA.css()} />
+                <g>{ for tree.marks.iter().map(|mark| element(&cast::mark(mark))) }</g>
                 <g>
                     { for tree.lines.iter().map(|line| html! {
                         <Line
@@ -67,20 +63,13 @@ pub(super) fn tree(tree: &TreeLayout, picture: &Picture, intent: &Callback<Inten
                         />
                     }) }
                 </g>
-                <g class="tree-texts">{ for tree.texts.iter().map(text) }</g>
+                <g class="tree-texts">
+                    { for tree.texts.iter().map(|text| element(&cast::text(text))) }
+                </g>
             </g>
             <g>{ for tree.all_cards().map(card) }</g>
         </g>
     }
-}
-
-fn mark(mark: &TreeMark) -> Html {
-    let class = match mark.kind {
-        MarkKind::Halo(tone) => classes!("tree-halo", tone_class(tone)),
-        MarkKind::CutOff => classes!("tree-wall"),
-        MarkKind::Region(tone) => classes!("tree-region", tone_class(tone)),
-    };
-    rounded(class, mark.area, mark.corner, None)
 }
 
 #[derive(Properties, PartialEq)]
@@ -104,10 +93,7 @@ fn Line(LineProps { line, is_selected }: &LineProps) -> Html {
     let chosen = is_selected.then_some("is-chosen");
     html! {
         <g class={classes!("tree-line", kind, prominence_class(line.prominence), chosen)}>
-            <path d={format!("M{}", line.route.outline())} />
-            if let Some(head) = line.arrowhead() {
-                <path class="tree-tip" d={format!("M{}z", points(&head))} />
-            }
+            { pieces(&cast::line(line)) }
         </g>
     }
 }
@@ -132,26 +118,13 @@ fn Card(props: &CardProps) -> Html {
         TreeItem::Fold { .. } => "tree-fold",
         TreeItem::OldSession { .. } => "tree-session",
     };
-    let (shape, change) =
-        (shape_class(card.shape), (card.change == TreeChange::Deleted).then_some("is-gone"));
+    let change = (card.change == TreeChange::Deleted).then_some("is-gone");
     let states = [prominence_class(card.prominence), props.is_selected.then_some("is-chosen")];
-    let class = classes!(kind, tone_class(card.tone), shape, change, states[0], states[1]);
+    let class = classes!(kind, change, states[0], states[1]);
     let transform = translation(card.bounds.centre());
     let body = html! {
         <g class="tree-body">
-            { rounded(classes!("tree-card"), card.outline(), TreeCard::CORNER, None) }
-            if card.shape == TreeShape::Double {
-                { rounded(
-                    classes!("tree-inner"),
-                    card.outline().inflated(-TreeCard::INNER),
-                    TreeCard::CORNER - TreeCard::INNER,
-                    None,
-                ) }
-            }
-            if let Some((tab, tone)) = card.owner_tab() {
-                { rounded(classes!("tree-tab", tone_class(tone)), tab, TreeCard::TAB_CORNER, None) }
-            }
-            { for card.texts.iter().map(text) }
+            { pieces(&cast::card(card)) }
             if let Some(bar) = &card.gauge {
                 { gauge(bar, card_gauge_ids(props.slot, card), props.thumbnail_us) }
             }
@@ -182,32 +155,5 @@ fn Card(props: &CardProps) -> Html {
             { title }
             { body }
         </g>
-    }
-}
-
-fn text(text: &TreeText) -> Html {
-    let face = match text.face {
-        Face::Name | Face::Caption => "tree-name",
-        Face::Role | Face::Tag | Face::Headline => "tree-heading",
-        Face::Note | Face::Small | Face::Text | Face::Figure | Face::FigureBold => "tree-note",
-    };
-    html! {
-        <text
-            class={classes!(face, tone_class(text.tone))}
-            x={number(text.at.x)}
-            y={number(text.at.y)}
-            text-anchor={text.anchor.svg_value()}
-            font-size={number(text.size)}
-        >
-            { text.text.clone() }
-        </text>
-    }
-}
-
-const fn shape_class(shape: TreeShape) -> Option<&'static str> {
-    match shape {
-        TreeShape::Solid | TreeShape::Double => None,
-        TreeShape::Dashed => Some("is-dashed"),
-        TreeShape::Dotted => Some("is-dotted"),
     }
 }

@@ -26,7 +26,12 @@ pub(crate) fn grid(panel: &GridPanel, label: String, spotlight: &Spotlight) -> H
                 </thead>
                 <tbody>
                     { for panel.rows.iter().map(|it| row(it, spotlight)) }
-                    { for (0..missing).map(|_| html! { <tr aria-hidden="true"><td></td></tr> }) }
+                    { for (0..missing).map(|_| html! {
+                        <tr aria-hidden="true">
+                            <th />
+                            { for panel.columns.iter().map(|_| html! { <td /> }) }
+                        </tr>
+                    }) }
                 </tbody>
             </table>
             if let Some(footnote) = &panel.footnote {

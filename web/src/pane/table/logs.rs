@@ -1,11 +1,11 @@
-//! Logs side by side. An entry shows its term as a colour and a number, and is dashed until
-//! committed. A discarded one is struck out. Marks show the leader's replication progress.
+//! Logs side by side. An entry shows its term as a colour and a number, and is filled once
+//! it is committed. A discarded one is struck out. Marks show the leader's replication progress.
 
-use render::log_columns::{Column, Columns, has_only_terms, non_column_width};
+use render::log_columns::{Column, Columns, Ring, has_only_terms, non_column_width, prominence};
 use render::table_alone::{self, Fit};
 use scene::{
-    Actor, Group, LogCell, LogComparison, LogPanel, LogRow, Panel, Prominence, Scene, Shape,
-    Subject,
+    Actor, EntryState, Group, LogCell, LogComparison, LogPanel, LogRow, Panel, Point, Prominence,
+    Scene, Subject,
 };
 use view_model::Frame;
 use yew::{Callback, Html, InputEvent, Properties, classes, function_component, html};
@@ -13,6 +13,7 @@ use yew::{Callback, Html, InputEvent, Properties, classes, function_component, h
 use super::grid::grid;
 use super::outcomes::outcomes;
 use crate::base::ByAddress;
+use crate::pane::stage::pieces;
 use crate::ports::events;
 use crate::ui::intent::{Intent, ViewIntent};
 use crate::ui::slot::Slot;
@@ -90,7 +91,7 @@ fn log(panel: &LogPanel, scene: &Scene, logs: &LogsProps) -> Html {
         <section {class} aria-label={logs.slot.label(&panel.title)} tabindex="0">
             <div class="log-table">
                 <div class="log-row log-head">
-                    <span class="log-title">{ "Log" }</span>
+                    <span class="log-title" />
                     if has_states { <span class="log-state" /> }
                     <span class="log-cells" aria-hidden="true">
                         { for columns.shown.iter().map(|column| html! {
@@ -117,9 +118,28 @@ fn footer(scene: &Scene) -> Html {
                 <span class="log-legend">
                     <i class="next-mark" />{ "nextIndex" }<i class="match-mark" />{ "matchIndex" }
                 </span>
+            } else if scene.comparisons.is_empty() {
+                <span class="log-legend log-key" aria-hidden="true">{ for key(scene) }</span>
             }
         </p>
     }
+}
+
+/// The states that the entries have now.
+fn key(scene: &Scene) -> impl Iterator<Item = Html> {
+    let words = [
+        (EntryState::Committed, "committed"),
+        (EntryState::Unaware, "committed, unaware"),
+        (EntryState::Stored, "stored"),
+    ];
+    let occurs = |state| {
+        let has =
+            |row: &LogRow| row.cells.iter().any(|it| scene.entry_state(row.actor, it) == state);
+        scene.log_rows().any(has)
+    };
+    words.into_iter().filter(move |(state, _)| occurs(*state)).map(|(state, word)| {
+        html! { <><i class={classes!("swatch", state_class(state))} />{ word }</> }
+    })
 }
 
 fn verdict_class(comparison: &LogComparison) -> &'static str {
@@ -162,10 +182,14 @@ fn row(
     let has_state = fit.is_some_and(|fit| fit.has_states);
     let slot = |column: &Column<'_>| match *column {
         Column::Entries { panel, index } => {
-            let verdict = scene.comparison_at((row.actor, index)).map(verdict_class);
+            let ring = Ring::of(scene, panel, &panel.rows[number], index).map(|ring| match ring {
+                Ring::Differs => "is-mismatch",
+                Ring::Matches => "is-match",
+                Ring::Subject => "is-stressed",
+            });
             let narrow = has_only_terms(panel, index).then_some("is-narrow");
             html! {
-                <span class={classes!("log-slot", narrow, verdict)}>
+                <span class={classes!("log-slot", narrow, ring)}>
                     { cell(index, &panel.rows[number], panel, scene) }
                     { marks(index, row) }
                 </span>
@@ -209,7 +233,7 @@ fn state(actor: &Actor, scene: &Scene) -> Html {
     let [heading, line] = table_alone::state(actor);
     html! {
         <span class={classes!("log-state", prominence_class(scene.spotlight.of_actor(actor.id)))}>
-            <b class={classes!(actor.is_leader.then_some("is-leader"))}>{ heading }</b>
+            <b>{ heading }</b>
             { line }
         </span>
     }
@@ -222,26 +246,11 @@ fn row_tooltip(row: &LogRow) -> String {
     )
 }
 
+/// Its crown or its badge. The room is kept for either.
 fn role_icon(actor: &Actor) -> Html {
-    let body = match actor.shape {
-        Shape::Hexagon => {
-            html! { <polygon class="is-full" points="11.5,6 8.8,11 3.2,11 0.5,6 3.2,1 8.8,1" /> }
-        }
-        Shape::Diamond => html! { <polygon points="6,0.8 11.2,6 6,11.2 0.8,6" /> },
-        Shape::Circle | Shape::Spiked | Shape::Card | Shape::Box => {
-            html! { <circle cx="6" cy="6" r="4.6" /> }
-        }
-    };
     html! {
-        <svg
-            class="role-sign"
-            width="12"
-            height="12"
-            viewBox="0 0 12 12"
-            aria-hidden="true"
-            focusable="false"
-        >
-            { body }
+        <svg class="role-sign" width="16" height="16" aria-hidden="true" focusable="false">
+            { pieces(&render::cast::row_sign(actor, Point::new(8.0, 8.0))) }
         </svg>
     }
 }
@@ -261,7 +270,7 @@ fn cell(index: u64, row: &LogRow, panel: &LogPanel, scene: &Scene) -> Html {
                 </span>
             }
         }
-        None => html! { <span class="cell is-none" /> },
+        None => html! { <i class="cell is-none" /> },
         Some(cell) => entry_cell(cell, panel, row, scene),
     };
     html! { <>{ current }{ discarded }</> }
@@ -299,29 +308,43 @@ fn term(cell: &LogCell, panel: &LogPanel) -> Option<Html> {
     (!label.is_empty()).then(|| html! { <sup>{ label.to_owned() }</sup> })
 }
 
+/// The class of an entry in this state.
+pub(crate) const fn state_class(state: EntryState) -> &'static str {
+    match state {
+        EntryState::Given => "is-given",
+        EntryState::Stored => "is-open",
+        EntryState::Unaware => "is-unaware",
+        EntryState::Committed => "is-committed",
+    }
+}
+
 fn entry_cell(cell: &LogCell, panel: &LogPanel, row: &LogRow, scene: &Scene) -> Html {
     let (text, epoch_name) = (panel.text(cell), scene.epoch_name);
     // The heading already shows the entry's name, so only screen readers get it in the cell.
     let announces_name = !panel.headers.is_empty() && panel.header(cell.index) == cell.name;
     let durable = cell.index <= row.durable;
+    let (state, subject) = (scene.entry_state(row.actor, cell), Subject::Entry(cell.name.clone()));
     let class = classes!(
         "cell",
         term_class(cell.term),
-        if cell.committed { "is-committed" } else { "is-open" },
+        state_class(state),
         cell.is_skipped.then_some("is-skipped"),
-        (cell.index == row.applied).then_some("is-applied"),
         (!durable).then_some("is-volatile"),
         cell.has_wide_term().then_some("has-wide-term"),
-        prominence_class(scene.spotlight.of_cell(row.actor, cell)),
+        prominence_class(prominence(scene, row, cell)),
     );
     let title = format!(
         "{}: {}, {}",
         describe(cell, epoch_name),
-        if cell.committed { "committed" } else { "not committed" },
+        match state {
+            EntryState::Committed => "committed",
+            EntryState::Unaware => "committed, which this node does not know",
+            EntryState::Stored | EntryState::Given => "not known to be committed",
+        },
         if durable { "on disk" } else { "not yet on disk" },
     );
     html! {
-        <span {class} {title} data-subject={Subject::Entry(cell.name.clone()).to_string()}>
+        <span {class} {title} data-subject={subject.to_string()}>
             if announces_name { <span class="unseen">{ format!("{}: ", cell.name) }</span> }
             { term(cell, panel) }
             <span class="cell-text">{ text }</span>

@@ -190,10 +190,7 @@ fn with_ends(mut spotlight: Spotlight, scene: &Scene) -> Spotlight {
     }
     if !spotlight.is_empty() {
         context.extend(holders(scene));
-        let marked = scene
-            .actors
-            .iter()
-            .filter(|actor| actor.is_counted || actor.shape == scene::Shape::Spiked);
+        let marked = scene.actors.iter().filter(|actor| actor.is_counted || actor.is_byzantine);
         context.extend(marked.map(|actor| Subject::Actor(actor.id)));
     }
     add_new(&mut spotlight.context, context);

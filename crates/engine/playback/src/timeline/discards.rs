@@ -18,7 +18,7 @@ pub(crate) struct Discards(Vec<Discard>);
 
 /// The entries that one step removed from a log.
 pub(crate) struct Discard {
-    step: u64,
+    pub(crate) step: u64,
     pub(crate) at: Micros,
     /// The number of stops before it.
     pub(crate) scripted_stops: usize,

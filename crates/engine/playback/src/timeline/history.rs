@@ -6,6 +6,7 @@ use system_api::{Cluster, Node};
 use verify::{ActionState, Run};
 use view_model::MarkKind;
 
+use super::commits::Commits;
 use super::console_log::ConsoleLog;
 use super::discards::Discards;
 use super::evidence::EvidenceLog;
@@ -29,6 +30,7 @@ pub(crate) struct History {
     /// The stops that the run has reached, in order.
     pub(crate) scripted_stops: Vec<Moment>,
     pub(crate) discards: Discards,
+    pub(crate) commits: Commits,
     pub(crate) evidence: EvidenceLog,
     pub(crate) lanes: LaneLog,
     pub(crate) requests: RequestLog,
@@ -60,6 +62,7 @@ impl History {
             steps: StepLog::default(),
             scripted_stops: Vec::new(),
             discards: Discards::default(),
+            commits: Commits::default(),
             evidence: EvidenceLog::default(),
             lanes: LaneLog::default(),
             requests: RequestLog::default(),
@@ -120,6 +123,7 @@ impl History {
         self.evidence.record(run.world(), events);
         if mark.is_some() {
             self.evidence.record_faults(run.world());
+            self.commits.record(run.world());
         }
         self.steps.push(StepSummary::of(run.world().now(), mark.map_or(0, encode)));
         if matches!(mark, Some(MarkKind::Role | MarkKind::Fault | MarkKind::Healed)) {
@@ -169,6 +173,7 @@ impl History {
         self.steps.truncate(steps);
         self.console_log.truncate(steps);
         self.discards.truncate(steps);
+        self.commits.truncate(steps);
         self.evidence.truncate(steps);
         self.requests.truncate(steps);
         self.moves.truncate(steps);

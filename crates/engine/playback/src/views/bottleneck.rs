@@ -24,6 +24,11 @@ pub(super) fn show(view: &mut NodeView, world: &World<Cluster>, node: NodeId) {
     view.state.insert(0, line);
 }
 
+/// Whether the node is held up by an fsync that is worth showing.
+pub(super) fn waits_for_disk(view: &NodeView, world: &World<Cluster>, node: NodeId) -> bool {
+    line(view, world, node).is_some_and(|line| line.is_strong)
+}
+
 fn line(view: &NodeView, world: &World<Cluster>, node: NodeId) -> Option<StateLine> {
     let (host, faults) = (world.host(node).filter(|host| host.is_up())?, world.active_faults());
     let waiting = |text| Some(StateLine::strong(text, Tone::Warning));

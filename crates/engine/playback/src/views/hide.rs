@@ -1,7 +1,7 @@
 //! Leaves out of a scene the details that a lesson has not introduced yet, or asks about.
 
 use run_format::Detail;
-use scene::{Actor, GridCell, Group, PacketKind, Panel, Scene, StateLine, Subject, Tone};
+use scene::{Actor, GridCell, Group, PacketKind, Panel, Scene, StateLine, Subject, Thing, Tone};
 
 pub(super) fn hide(details: &[&Detail], scene: &mut Scene) {
     for detail in details {
@@ -21,6 +21,7 @@ pub(super) fn hide(details: &[&Detail], scene: &mut Scene) {
 
 fn keep_only_terms(scene: &mut Scene) {
     scene.comparisons.clear();
+    scene.unknown_commits.clear();
     for panel in &mut scene.panels {
         let Panel::Log(log) = panel else { continue };
         if !log.has_terms() {
@@ -38,20 +39,18 @@ fn keep_only_terms(scene: &mut Scene) {
     }
 }
 
-/// Takes the lines out of the labels that the log or the shape repeats.
-pub(super) fn implied_lines(scene: &mut Scene) {
-    scene.is_terse = true;
+/// Takes out the marks for what is true although no node knows it, since a question may ask for that.
+pub(super) fn what_no_node_knows(scene: &mut Scene) {
+    scene.unknown_commits.clear();
     for actor in &mut scene.actors {
-        if actor.state.iter().any(|line| line.is_implied) {
-            actor.state.retain(|line| !line.is_implied);
-            actor.caption = scene::Parts::default();
-        }
+        (actor.standing, actor.in_quorum) = (actor.standing.believed(), false);
     }
 }
 
 fn hide_on_node(detail: &Detail, actor: &mut Actor) {
     let is_server = actor.group == Group::Server;
     match detail {
+        Detail::Terms if actor.has_value_mark() => actor.epoch = None,
         Detail::Terms if is_server => (actor.mark, actor.epoch) = Default::default(),
         Detail::Timers => (actor.timers, actor.gauge) = Default::default(),
         Detail::Commits if is_server => {
@@ -60,7 +59,8 @@ fn hide_on_node(detail: &Detail, actor: &mut Actor) {
             actor.caption = scene::Parts::default();
         }
         Detail::State if is_server => {
-            (actor.state, actor.caption) = Default::default();
+            (actor.state, actor.caption, actor.waits_for_disk) = Default::default();
+            hide_value_mark(actor);
             if !actor.value.is_empty() {
                 (actor.value, actor.tone) = Default::default();
             }
@@ -70,6 +70,8 @@ fn hide_on_node(detail: &Detail, actor: &mut Actor) {
         Detail::Node(name) => actor.is_hidden |= *name == actor.name,
         Detail::StateOf(name) if *name == actor.name => {
             (actor.state, actor.caption, actor.gauge, actor.tally) = Default::default();
+            (actor.standing, actor.waits_for_disk) = (actor.standing.believed(), false);
+            hide_value_mark(actor);
             // Any colour but that of an epoch tells the state.
             if is_server && !matches!(actor.tone, Tone::Term(_)) {
                 actor.tone = Tone::Plain;
@@ -80,6 +82,8 @@ fn hide_on_node(detail: &Detail, actor: &mut Actor) {
                 actor.state.push(StateLine::plain("?"));
             } else {
                 "?".clone_into(&mut actor.headline);
+                actor.thing =
+                    actor.thing.map(|it| if it == Thing::Write { it } else { Thing::Lock });
             }
         }
         Detail::Terms
@@ -93,6 +97,12 @@ fn hide_on_node(detail: &Detail, actor: &mut Actor) {
         | Detail::Labels
         | Detail::Spares
         | Detail::Tree => {}
+    }
+}
+
+fn hide_value_mark(actor: &mut Actor) {
+    if actor.has_value_mark() {
+        actor.mark.clear();
     }
 }
 

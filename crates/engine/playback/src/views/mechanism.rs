@@ -3,7 +3,9 @@
 
 use protocol::{NodeId, NodeSet};
 use run_format::Focus;
-use scene::{Actor, Cut, LogComparison, LogVerdict, Scene, StateLine, Tone};
+use scene::{
+    Actor, ActorId, Cut, LogCell, LogComparison, LogVerdict, Panel, Scene, StateLine, Tone, Window,
+};
 use system_api::Evidence;
 
 use crate::story::script::ScriptProgress;
@@ -15,7 +17,7 @@ const COMPARISON_HOPS: u64 = 3;
 /// The same for a quorum that has a headline.
 pub(crate) const QUORUM_HOPS: u32 = 2;
 
-pub(super) fn mark(scene: &mut Scene, timeline: &Timeline) {
+pub(super) fn mark(scene: &mut Scene, timeline: &Timeline, window: Window) {
     let playhead = timeline.playhead();
     let hop_us = playhead.world().setup().network.delay.draw(u64::MAX / 2);
     let recent: Vec<&Finding> = timeline.history().evidence.recent(playhead.steps()).collect();
@@ -23,10 +25,9 @@ pub(super) fn mark(scene: &mut Scene, timeline: &Timeline) {
     mark_quorum(scene, &recent, timeline, hop_us);
     mark_wrong_results(scene, timeline);
     scene.cuts = cuts(scene, timeline);
-    scene.shows_next_index = shows_next_index(timeline);
-    if timeline.history().headlines.is_some() {
-        super::hide::implied_lines(scene);
-    }
+    scene.unknown_commits = unknown_commits(scene, timeline);
+    let selected = window.selected.and_then(|id| scene.actor(id));
+    scene.shows_next_index = shows_next_index(timeline, selected);
 }
 
 fn age_us(finding: &Finding, timeline: &Timeline) -> u64 {
@@ -168,11 +169,52 @@ fn cuts(scene: &Scene, timeline: &Timeline) -> Vec<Cut> {
     cuts
 }
 
-/// Whether the playground shows nextIndex, or any `focus` of the run asks for it.
-fn shows_next_index(timeline: &Timeline) -> bool {
+/// The copies of entries that another node knows to be committed, or knew to be when it crashed.
+fn unknown_commits(scene: &Scene, timeline: &Timeline) -> Vec<(ActorId, u64)> {
+    let (history, playhead) = (timeline.history(), timeline.playhead());
+    // Its log is evidence until it restarts, perhaps without that log, or a bug overwrites it.
+    let first_to_know = history.commits.latest(playhead.steps()).filter(|commit| {
+        let boots = playhead.world().host(commit.node).map(|host| host.boots.into());
+        let since =
+            history.discards.recent(playhead.steps()).take_while(|it| commit.step <= it.step);
+        let mut lost = since.filter(|it| it.node == commit.node).flat_map(|it| &it.cells);
+        boots == Some(commit.boots) && lost.all(|cell| commit.index < cell.index)
+    });
+    let logs = scene
+        .panels
+        .iter()
+        .filter_map(|it| if let Panel::Log(log) = it { Some(log) } else { None });
+    let mut unknown = Vec::new();
+    for window in logs.flat_map(|log| [log].into_iter().chain(log.earlier.as_deref())) {
+        let committed = |index: u64| -> Option<&LogCell> {
+            let known =
+                window.rows.iter().find_map(|row| row.cell(index).filter(|it| it.committed));
+            known.or_else(|| {
+                let witness = first_to_know.filter(|commit| index <= commit.index)?;
+                window.rows.iter().find(|row| row.actor == witness.node.0)?.cell(index)
+            })
+        };
+        for row in &window.rows {
+            for cell in row.cells.iter().filter(|cell| !cell.committed) {
+                if committed(cell.index)
+                    .is_some_and(|it| (it.term, &it.text) == (cell.term, &cell.text))
+                {
+                    unknown.push((row.actor, cell.index));
+                }
+            }
+        }
+    }
+    unknown
+}
+
+/// Whether a leader is selected in a playground that shows nextIndex, or any `focus` of the run asks
+/// for it. On the whiteboard, a selection only says who moves.
+fn shows_next_index(timeline: &Timeline, selected: Option<&Actor>) -> bool {
     let playground = timeline.playhead().world().config().system.spec().playground;
     if timeline.history().headlines.is_some() {
-        return playground.is_some_and(|playground| playground.shows_next_index);
+        return playground.is_some_and(|playground| playground.shows_next_index)
+            && selected.is_some_and(|actor| actor.is_leader)
+            && !timeline.playhead().world().is_whiteboard();
     }
     let saved = timeline.saved();
     let all = saved.script.iter().map(|action| &action.presentation).chain([&saved.presentation]);

@@ -2,9 +2,9 @@
 
 use protocol::{Micros, NodeId, NodeSet};
 use run_format::ClockMode;
-use scene::{Actor, Group, Lifecycle, Link, LinkState, Panel, Scene, TimerArc};
+use scene::{Actor, Group, Lifecycle, Link, LinkState, Panel, Scene, Shape, Standing, TimerArc};
 use sim::{ActiveFaults, World};
-use system_api::{Cluster, Role, SystemRef};
+use system_api::{Cluster, Role, Status, SystemRef};
 use verify::Run;
 
 use super::{bottleneck, spares};
@@ -60,6 +60,7 @@ impl<'a> Picture<'a> {
         let world = self.world;
         let host = world.host(node).expect("every node has a host");
         let mut view = self.system.node_view(world, self.run.observed(), node);
+        let waits_for_disk = bottleneck::waits_for_disk(&view, world, node);
         bottleneck::show(&mut view, world, node);
         let timers = host.timers.iter().filter_map(|armed| {
             let name = armed.timer.name().to_owned();
@@ -81,7 +82,14 @@ impl<'a> Picture<'a> {
             display_name: names.get(&name).unwrap_or_default().to_owned(),
             name,
             group: if is_client { Group::Client } else { Group::Server },
-            shape: view.shape.unwrap_or(status.shape()),
+            shape: match (is_client, view.is_storage) {
+                (_, true) => Shape::Storage,
+                (true, false) => Shape::Client,
+                (false, false) => Shape::Server,
+            },
+            standing: view.standing.unwrap_or_else(|| self.standing(&status)),
+            is_byzantine: status.is_byzantine,
+            waits_for_disk,
             role: view.role,
             role_noun: view.role_noun,
             mark: view.mark.or_else(|| epoch.clone()).unwrap_or_default(),
@@ -98,12 +106,32 @@ impl<'a> Picture<'a> {
             is_leader: status.role == Role::Leader,
             epoch,
             headline: view.headline,
+            thing: view.thing,
             alert: view.alert,
             gauge: view.gauge,
             entries: view.entries,
             used_links: view.used_links,
             is_hidden: false,
         }
+    }
+
+    /// The true standing of a node. A leader is deposed once a later epoch has a leader, or has so
+    /// many nodes that the rest are no quorum.
+    fn standing(&self, own: &Status) -> Standing {
+        // One that is only elected has yet to get its epoch.
+        if own.role != Role::Leader {
+            return own.standing();
+        }
+        let mut followers = NodeSet::default();
+        for (node, _) in self.world.hosts() {
+            let other = self.system.status(self.world, node);
+            if other.epoch <= own.epoch {
+                followers.insert(node);
+            } else if other.role == Role::Leader {
+                return Standing::Deposed;
+            }
+        }
+        if own.is_quorum(followers) { Standing::Leader } else { Standing::Deposed }
     }
 
     /// The pairs of nodes that exchange messages, the lower id first.

@@ -71,9 +71,12 @@ impl Tables {
         let picture = Picture::new(&playhead.run, playhead.at, timeline.saved().clock);
         let panels = self.panels(timeline, window, spares);
         let mut scene = picture.scene(panels, spares);
-        mechanism::mark(&mut scene, timeline);
-        let hidden: Vec<_> = ScriptProgress::of(timeline).hidden_details().collect();
-        hide::hide(&hidden, &mut scene);
+        mechanism::mark(&mut scene, timeline, window);
+        let script = ScriptProgress::of(timeline);
+        hide::hide(&script.hidden_details().collect::<Vec<_>>(), &mut scene);
+        if script.open_question().is_some_and(|action| !action.is_task()) {
+            hide::what_no_node_knows(&mut scene);
+        }
         scene
     }
 

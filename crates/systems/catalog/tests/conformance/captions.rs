@@ -3,7 +3,7 @@
 
 use playback::{Seek, StopReason};
 use run_format::SavedRun;
-use scene::{Actor, Group, LogRow, Panel, Scene, Shape};
+use scene::{Actor, Group, LogRow, Panel, Scene, Standing};
 use view_model::{ActionStatus, Frame, Selection};
 
 use super::faults::sampled_faults;
@@ -60,7 +60,7 @@ const CLAIMS: &[(&str, Predicate)] = &[
 ];
 
 fn leads(_: &Scene, node: &Actor, _: &[&str]) -> bool {
-    node.is_leader || node.shape == Shape::Hexagon
+    node.is_leader || node.standing.believed() == Standing::Leader
 }
 
 fn has_epoch(_: &Scene, node: &Actor, words: &[&str]) -> bool {

@@ -6,7 +6,7 @@ pub(crate) use client::{Activity, IDLE, activity, connected_member, holder_summa
 use etcd::Member;
 use fenced_storage::Fencing;
 use protocol::NodeId;
-use scene::{Shape, StateLine, Tone, Usage, clip};
+use scene::{StateLine, Tone, Usage, clip};
 use sim::World;
 use system_api::Cluster;
 use view_model::NodeView;
@@ -86,7 +86,7 @@ fn storage_view(world: &World<Cluster>, observed: &Observations, id: NodeId) -> 
     NodeView {
         alert: if is_stale { "stale write" } else { "" }.to_owned(),
         used_links: world.etcd().client_ids().iter().map(|it| (it.0, Usage::Control)).collect(),
-        shape: Some(Shape::Card),
+        is_storage: true,
         caption: [&written, &fencing].iter().collect(),
         state: vec![StateLine::plain(written), state_line(fencing, Tone::Plain)],
         ..NodeView::plain("Storage")

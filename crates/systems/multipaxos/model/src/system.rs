@@ -6,7 +6,7 @@ use std::rc::Rc;
 use kv_store::{ClientOutput, ClientTimer};
 use multipaxos::{Disk, Node, Note, Output, Server, Timer};
 use protocol::{Micros, NodeId, NodeSet};
-use scene::{Panel, Shape, Window};
+use scene::{Panel, Standing, Window};
 use sim::{Step, World};
 use system_api::{
     Cluster, Config, Data, Description, Electorate, Evidence, Fields, KeyNotes, LeaderElection,
@@ -50,9 +50,9 @@ pub(crate) const SPEC: Spec = Spec {
     texts: Texts {
         epoch_name: "ballot",
         roles: &[
-            (Shape::Hexagon, "Leader"),
-            (Shape::Diamond, "Preparing (phase 1)"),
-            (Shape::Circle, "Follower or learner"),
+            (Standing::Leader, "Leader"),
+            (Standing::Candidate, "Preparing (phase 1)"),
+            (Standing::Ordinary, "Follower or learner"),
         ],
         wall_clock: "Multi-Paxos does not use the wall clock, and leases use the monotonic clock, so this has no effect (Paxos Made Moderately Complex §4.4)",
         slow_disk: "A value is chosen once a quorum has it on disk, so other slow disks do not delay it (Paxos Made Simple §2.2, §2.5)",

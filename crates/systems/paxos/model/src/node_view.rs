@@ -8,7 +8,7 @@ use paxos::{
     Value,
 };
 use protocol::{NodeId, NodeSet};
-use scene::{StateLine, Tally, Tone};
+use scene::{Standing, StateLine, Tally, Tone};
 use sim::World;
 use system_api::{Cluster, Evidence};
 use view_model::NodeView;
@@ -57,7 +57,7 @@ fn view(role: &str, state: Vec<StateLine>) -> NodeView {
     NodeView {
         tone: Some(state.last().map_or(Tone::Plain, |line| line.tone)),
         caption: state.last().iter().map(|line| &line.text).collect(),
-        // The state lines name the ballot.
+        // The state lines name the ballot, so the mark is left for the value.
         mark: Some(String::new()),
         state,
         ..NodeView::plain(role)
@@ -82,19 +82,31 @@ fn server_view(config: &Config, server: &Server) -> NodeView {
         Phase::BackingOff => "Backing off",
         Phase::Idle => &idle_role,
     };
-    NodeView { tally: tally(config, server), ..view(role, state) }
+    let value = match (server.acceptor(), phase) {
+        (Some(acceptor), _) => acceptor.accepted().map(|proposal| proposal.value),
+        (None, Phase::Proposing(proposal)) => Some(proposal.value),
+        (None, Phase::Idle) => learned,
+        (None, Phase::Preparing { .. } | Phase::BackingOff) => None,
+    };
+    NodeView {
+        mark: Some(value.map_or_default(|value| value.to_string())),
+        // Several proposers may be in phase 2 at once, and none of them leads.
+        standing: matches!(phase, Phase::Proposing(_)).then_some(Standing::Ordinary),
+        tally: tally(config, server),
+        ..view(role, state)
+    }
 }
 
 fn acceptor_lines(acceptor: &Acceptor) -> Vec<StateLine> {
-    let promised = acceptor.promised().map_or("nothing".to_owned(), |ballot| ballot.to_string());
+    let promised = acceptor.promised().map(|ballot| StateLine::plain(format!("promised {ballot}")));
     let accepted = acceptor.accepted().map(|Proposal { ballot, value }| {
         let full = format!("accepted {value} in {ballot}");
         let text = if full.len() <= LINE_MAX { full } else { format!("accepted {value}") };
         StateLine::strong(text, tone(value))
     });
     vec![
-        StateLine::plain(format!("promised {promised}")),
-        accepted.unwrap_or_else(|| StateLine::plain("accepted nothing")),
+        promised.unwrap_or_else(|| StateLine::implied("promised nothing")),
+        accepted.unwrap_or_else(|| StateLine::implied("accepted nothing")),
     ]
 }
 
@@ -113,7 +125,7 @@ fn proposer_lines(proposer: &Proposer, learned: Option<Value>) -> Vec<StateLine>
 
 fn learner_line(learned: Option<Value>) -> StateLine {
     learned.map_or_else(
-        || StateLine::plain("learned nothing"),
+        || StateLine::implied("learned nothing"),
         |value| StateLine::strong(format!("learned {value}"), tone(value)),
     )
 }

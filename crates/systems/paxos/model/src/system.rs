@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use paxos::{Disk, Learning, Node, Output, Timer};
 use protocol::{Micros, NodeId, NodeSet};
-use scene::{ActorSet, Panel, Shape, Window};
+use scene::{ActorSet, Panel, Standing, Window};
 use sim::{Event, Step, World};
 use system_api::{
     AnyState, Cluster, Config, Data, Description, Electorate, Evidence, Fields, KeyNotes,
@@ -44,9 +44,8 @@ pub(crate) const SPEC: Spec = Spec {
     texts: Texts {
         epoch_name: "ballot",
         roles: &[
-            (Shape::Diamond, "Preparing (phase 1)"),
-            (Shape::Hexagon, "Proposing (phase 2)"),
-            (Shape::Circle, "Acceptor, learner or idle proposer"),
+            (Standing::Candidate, "Preparing (phase 1)"),
+            (Standing::Ordinary, "Proposer, acceptor or learner"),
         ],
         wall_clock: "Paxos does not use the wall clock, so this has no effect (Paxos Made Simple §2.1)",
         slow_disk: "A proposer stores its ballot before it sends Prepare, and a value is chosen once a quorum of acceptors has it on disk (Paxos Made Simple §2.2, §2.5)",

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use pbft::Timer;
 use protocol::{Micros, NodeId, NodeSet};
-use scene::{Panel, Shape, Window};
+use scene::{Panel, Standing, Window};
 use sim::{Step, World};
 use system_api::{
     AnyState, Cluster, Config, Data, Description, Electorate, Events, Fields, KeyNotes,
@@ -72,10 +72,9 @@ pub(crate) const SPEC: Spec = Spec {
         epoch_name: "view",
         lane_terms: LaneTerms { leader: "primary", ..LaneTerms::DEFAULT },
         roles: &[
-            (Shape::Hexagon, "Primary"),
-            (Shape::Circle, "Backup"),
-            (Shape::Diamond, "Changing view"),
-            (Shape::Spiked, "Byzantine replica"),
+            (Standing::Leader, "Primary"),
+            (Standing::Ordinary, "Backup"),
+            (Standing::Candidate, "Changing view"),
         ],
         wall_clock: "No effect: this store never reads the wall clock (Castro and Liskov §4.6)",
         slow_disk: "A request commits once 2f + 1 replicas have written it to disk (Castro and Liskov §4.2)",

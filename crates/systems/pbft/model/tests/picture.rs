@@ -2,7 +2,7 @@
 
 use playback::{Seek, Simulation, StopReason};
 use run_format::file;
-use scene::{Actor, Panel, Scene, Shape, Tally, Tone, Window};
+use scene::{Actor, Panel, Scene, Tally, Tone, Window};
 use synod_pbft_model::ENTRY;
 
 /// The names of built-in scenarios.
@@ -45,7 +45,7 @@ fn phases_show_messages_and_vote_counts() {
 fn byzantine_replica_is_marked_immediately() {
     let scene = scene_at(EQUIVOCATING_PRIMARY, 11_000);
     let primary = &scene.actors[0];
-    assert_eq!((primary.shape, primary.role.as_str()), (Shape::Spiked, "Byzantine primary"));
+    assert_eq!((primary.is_byzantine, primary.role.as_str()), (true, "Byzantine primary"));
     assert_eq!(lines(primary)[0], "equivocates");
 }
 

@@ -28,7 +28,8 @@ fn server_view<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> NodeVi
     let commit = format!("commit {}", raft.commit().0);
     // Voters get no label, except in a joint configuration.
     let membership = quorum::membership::<T>(world, raft.id()).filter(|it| *it != "voter");
-    let caption = [&*commit].into_iter().chain(membership).collect();
+    let caption =
+        (!raft.log().is_empty()).then_some(&*commit).into_iter().chain(membership).collect();
     let gauge = raft.lease_until().and_then(|until| {
         system_api::lease_gauge(world, raft.id(), Micros(raft.lease_us()), until)
     });
@@ -37,13 +38,18 @@ fn server_view<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> NodeVi
         Some(_) => Some(StateLine::strong("holds a lease", Tone::Good)),
         None => (!raft.log().is_empty()).then(|| StateLine::commit_index(commit)),
     };
+    let tally = quorum::tally::<T>(raft);
+    // With an injected bug, a vote that was counted twice would look like two.
+    let voters = votes.iter().filter(|vote| **vote == VoteMark::Granted).count();
+    let repeats = tally.filter(|tally| !votes.is_empty() && voters < tally.have);
+    let repeats = repeats.map(|_| StateLine::strong(format!("only {voters} voted"), Tone::Bad));
     NodeView {
         mark: Some(format!("t{}", raft.term().0)),
         caption,
         votes,
         gauge,
-        state: progress.into_iter().chain(activity.map(StateLine::plain)).collect(),
-        tally: quorum::tally::<T>(raft),
+        state: progress.into_iter().chain(repeats.or(activity.map(StateLine::plain))).collect(),
+        tally,
         ..NodeView::plain(role)
     }
 }

@@ -6,7 +6,7 @@ use redis::{
     Attempt, Client, Deployment, FENCE_KEY, Failover, LOCK_KEY, Node, Phase, Sentinel, Server,
     Timer, Upstream,
 };
-use scene::{Gauge, Shape, Tally, Tone, VoteMark};
+use scene::{Gauge, Standing, Tally, Thing, Tone, VoteMark};
 use sim::World;
 use system_api::Cluster;
 use view_model::NodeView;
@@ -27,11 +27,17 @@ pub(crate) fn node_view(world: &World<Cluster>, locks: &LockHistory, id: NodeId)
     };
     let tone = view.tone.or(Some(Tone::Plain));
     if config.client_ids().contains(id) {
-        NodeView { shape: Some(Shape::Circle), tone: Some(colour(world, id)), ..view }
+        NodeView { tone: Some(colour(world, id)), ..view }
     } else if config.sentinel_ids().contains(id) {
         NodeView { tone, ..view }
     } else {
-        NodeView { shape: Some(Shape::Box), mark: Some(String::new()), tone, ..view }
+        let is_storage = !config.server_ids().contains(id);
+        let thing = match world.lock(id) {
+            _ if is_storage => Thing::Write,
+            Some(_) => Thing::Lock,
+            None => Thing::OpenLock,
+        };
+        NodeView { is_storage, thing: Some(thing), mark: Some(String::new()), tone, ..view }
     }
 }
 
@@ -55,7 +61,10 @@ fn server_view(
             role_noun: Some("Replica".to_owned()),
             ..NodeView::default()
         },
-        None => NodeView::plain("Master"),
+        None => NodeView {
+            standing: status::is_replaced(world, id).then_some(Standing::Deposed),
+            ..NodeView::plain("Master")
+        },
     };
     if let Some((due, delay)) = world.due(id, Timer::RestartDelay).zip(world.redis().restart_delay)
     {
@@ -143,13 +152,15 @@ fn sentinel_view(world: &World<Cluster>, sentinel: &Sentinel) -> NodeView {
 
 fn client_view(world: &World<Cluster>, id: NodeId, client: &Client) -> NodeView {
     let (config, attempt) = (world.redis(), client.attempt());
-    let role = match client.phase() {
-        Phase::Idle => "idle",
-        Phase::Acquiring => "requests the lock",
-        Phase::Waiting => "waits to retry",
-        Phase::Orphaned => "only its watchdog runs",
-        _ if attempt.is_some_and(|attempt| is_lost(world, attempt)) => "thinks it holds the lock",
-        Phase::Holding | Phase::Writing { .. } => "holds the lock",
+    let (role, standing) = match client.phase() {
+        Phase::Idle => ("idle", None),
+        Phase::Acquiring => ("requests the lock", None),
+        Phase::Waiting => ("waits to retry", None),
+        Phase::Orphaned => ("only its watchdog runs", None),
+        _ if attempt.is_some_and(|attempt| is_lost(world, attempt)) => {
+            ("thinks it holds the lock", Some(Standing::Deposed))
+        }
+        Phase::Holding | Phase::Writing { .. } => ("holds the lock", Some(Standing::Leader)),
     };
     let Some(attempt) = attempt else {
         let caption = client.end_reason().map_or("", |it| end_reason_texts(it).1).into();
@@ -181,6 +192,7 @@ fn client_view(world: &World<Cluster>, id: NodeId, client: &Client) -> NodeView 
             tone: colour(world, id),
         }),
         alert,
+        standing,
         ..NodeView::plain(role)
     }
 }

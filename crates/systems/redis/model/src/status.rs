@@ -67,6 +67,12 @@ pub(crate) fn sentinel_config(world: &World<Cluster>, id: NodeId) -> SentinelCon
     world.sentinel(id).map_or_else(|| world.disk(id).sentinel, Sentinel::state)
 }
 
+/// Whether the Sentinels have made another server the master since this one, even one that is down.
+pub(crate) fn is_replaced(world: &World<Cluster>, master: NodeId) -> bool {
+    let own = config_epoch(world, master);
+    world.redis().server_ids().iter().any(|other| own < config_epoch(world, other))
+}
+
 /// The highest epoch in which a Sentinel considers this server the master, or is promoting it.
 fn config_epoch(world: &World<Cluster>, server: NodeId) -> Option<u64> {
     let epoch = |id| match (world.sentinel(id).map(Sentinel::failover), sentinel_config(world, id))

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use protocol::{Micros, NodeId, NodeSet, majority};
 use redis::{Deployment, Disk, Node, Note, Output, ServerNote, Timer};
-use scene::{Panel, Shape, Window};
+use scene::{Panel, Standing, Window};
 use sim::{Event, Link, World};
 use system_api::{
     AnyState, Cluster, Config, Data, Description, Electorate, Events, Fields, KeyNotes,
@@ -35,9 +35,9 @@ pub(crate) const SPEC: Spec = Spec {
         epoch_name: "epoch",
         lane_terms: LaneTerms { leader: "master", request: "attempt", ..LaneTerms::DEFAULT },
         roles: &[
-            (Shape::Box, "Redis server, or the storage"),
-            (Shape::Circle, "Client or Sentinel"),
-            (Shape::Diamond, "Sentinel asking for votes"),
+            (Standing::Ordinary, "Redis server or Sentinel"),
+            (Standing::Leader, "Master under Sentinel"),
+            (Standing::Candidate, "Sentinel asking for votes"),
         ],
         depends_on_wall_clock: true,
         wall_clock: "Redis expires keys by its wall clock, so a forward jump can free the lock early. \

@@ -6,7 +6,7 @@ use registry::{
     Backend, Behaviour, Caller, Discovery, Health, Instance, InstancePhase, Member, Node, Row,
     Server, Timer,
 };
-use scene::{DirectoryEntry, Gauge, Shape, StateLine, Tone, Usage, clip};
+use scene::{DirectoryEntry, Gauge, StateLine, Tone, Usage, clip};
 use sim::World;
 use system_api::Cluster;
 use view_model::NodeView;
@@ -30,9 +30,9 @@ pub(crate) fn node_view(world: &World<Cluster>, id: NodeId) -> NodeView {
         None => NodeView::plain(if world.host_of(id).boots == 0 { "Starting" } else { "Down" }),
     };
     if config.server_ids().contains(id) {
-        NodeView { shape: Some(Shape::Box), entries: table(world, id), ..view }
+        NodeView { entries: table(world, id), ..view }
     } else if config.caller_ids().contains(id) {
-        NodeView { shape: Some(Shape::Circle), entries: cached_list(world, id), ..view }
+        NodeView { entries: cached_list(world, id), ..view }
     } else {
         view
     }

@@ -9,7 +9,7 @@ use registry::{
     Backend, Behaviour, CallerNote, Discovery, Disk, Health, Instance, Node, Note, Output,
     ServerNote, Timer,
 };
-use scene::{Outcomes, Panel, Shape, Window};
+use scene::{Outcomes, Panel, Standing, Window};
 use sim::{Link, World};
 use system_api::{
     AnyState, Cluster, Config, Data, Description, Events, Fields, KeyNotes, LeaderElection,
@@ -44,8 +44,8 @@ pub(crate) const SPEC: Spec = Spec {
         epoch_name: "term",
         lane_terms: LaneTerms { request: "call", ..LaneTerms::DEFAULT },
         roles: &[
-            (Shape::Box, "Registry node, with its table"),
-            (Shape::Circle, "Caller or instance"),
+            (Standing::Ordinary, "Registry node or instance"),
+            (Standing::Leader, "Leading registry node"),
         ],
         depends_on_wall_clock: false,
         wall_clock: "Leases and caches use monotonic time here, so the wall clock has no effect \

@@ -162,7 +162,7 @@ impl Role {
     pub const fn fill(self) -> Option<&'static str> {
         match self {
             Self::Head | Self::Choice | Self::Code => Some(PRINT_THEME.shade),
-            Self::Answer => Some(PRINT_THEME.pale_terms[2]),
+            Self::Answer => Some(PRINT_THEME.washes[1]),
             Self::Title | Self::Body | Self::Cell | Self::Label | Self::Footer | Self::Link => None,
         }
     }

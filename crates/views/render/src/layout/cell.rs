@@ -1,17 +1,13 @@
 //! The cell reserved for one node, and the sizes that all layouts share.
 
 use scene::geometry::{Point, Rect};
-use scene::{Actor, ActorId, Group, Shape};
+use scene::{Actor, ActorId, Group};
 
-use super::{Anchor, Body};
+use super::Anchor;
 use crate::shapes::outer_radius;
 
 /// The radius of the largest node.
-pub(super) const RADIUS_MAX: f64 = 31.0;
-/// The height of a label with a role, two lines of state and a tally.
-pub(super) const LABEL_HEIGHT: f64 = 76.0;
-/// The width of a label with a state line of 20 characters.
-pub(super) const LABEL_WIDTH: f64 = 150.0;
+pub(super) const RADIUS_MAX: f64 = 34.0;
 /// The minimum distance from the edge of the stage.
 pub(super) const MARGIN: f64 = 6.0;
 
@@ -23,48 +19,40 @@ pub(super) struct Cell {
     pub(super) frame: Rect,
     pub(super) is_framed: bool,
     pub(super) centre: Point,
-    pub(super) body: Body,
+    pub(super) radius: f64,
     /// The label area.
     pub(super) text: Rect,
     pub(super) anchor: Anchor,
-    pub(super) align: Align,
 }
 
 impl Cell {
+    /// The bounding box of the body.
+    pub(super) fn bounds(&self) -> Rect {
+        Rect::square(self.centre, outer_radius(self.radius))
+    }
+
     /// This cell translated by a vector.
     pub(super) fn moved(&self, by: Point) -> Self {
-        let body = self.body.moved(by);
         let (frame, text) = (self.frame.moved(by), self.text.moved(by));
-        Self { frame, text, body, centre: self.centre.offset(by.x, by.y), ..self.clone() }
+        Self { frame, text, centre: self.centre.offset(by.x, by.y), ..self.clone() }
     }
 }
 
-/// The vertical alignment of a label in its area.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Align {
-    Top,
-    Middle,
-    /// For a label above its node.
-    Bottom,
-}
-
-/// How a node is drawn, regardless of its current role.
+/// How much a node has to say, regardless of its current role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum CellKind {
-    Box,
-    Card,
-    RoundServer,
-    /// Has a larger label area than a server.
-    RoundClient,
+    Server,
+    /// A server with a card for the thing that it keeps.
+    Keeper,
+    Client,
 }
 
 impl CellKind {
     pub(super) const fn from_actor(actor: &Actor) -> Self {
-        match (actor.shape, actor.group) {
-            (Shape::Box, _) => Self::Box,
-            (Shape::Card, _) => Self::Card,
-            (_, Group::Client) => Self::RoundClient,
-            (_, Group::Server) => Self::RoundServer,
+        match (actor.thing, actor.group) {
+            (Some(_), _) => Self::Keeper,
+            (None, Group::Client) => Self::Client,
+            (None, Group::Server) => Self::Server,
         }
     }
 }

@@ -10,7 +10,7 @@ use scene::geometry::{Point, Rect, to_f64, unit_vector};
 use super::cell::Cell;
 use super::partition::PartitionLayout;
 use super::route::{Routes, distance_to_segment};
-use super::{Body, Route, Title};
+use super::{Route, Title};
 use crate::shapes::outer_radius;
 
 /// The minimum distance that a link keeps from labels and from third nodes.
@@ -188,10 +188,7 @@ fn shorten(paths: &mut [(f64, Option<usize>)], points: &[(Point, f64)], neighbou
 
 /// The radius of a node whose label is outside it. `None` if links must avoid its whole frame.
 const fn round_radius(cell: &Cell) -> Option<f64> {
-    match cell.body {
-        Body::Node { radius } if !cell.is_framed => Some(radius),
-        Body::Node { .. } | Body::Card(_) => None,
-    }
+    if cell.is_framed { None } else { Some(cell.radius) }
 }
 
 /// The point from which the links of a cell radiate.

@@ -79,7 +79,7 @@ fn boxes(part: &Part, whole: &Arrangement) -> Vec<Rect> {
         if cell.is_framed {
             boxes.push(cell.frame);
         } else {
-            boxes.extend([cell.body.bounds(cell.centre), cell.text]);
+            boxes.extend([cell.bounds(), cell.text]);
         }
     }
     boxes

@@ -10,27 +10,27 @@ mod tests;
 use list::EntryBar;
 use rows::{Content, Density, Rank, Row};
 use scene::geometry::{Point, Rect, clamp, to_f64};
-use scene::{Actor, Gauge, Scene, Tally, Tone};
+use scene::{Actor, Gauge, Scene, Tally, Thing, Tone};
 
-use super::cell::{Align, Cell};
+use super::cell::Cell;
 use super::{Anchor, name};
 use crate::measure::{self, Face};
 use crate::shapes::SIZE_MIN;
 
-/// The part of its size that a text loses in a tight label.
-const SHRINK_MAX: f64 = 0.12;
 /// The padding between a chip's edge and its text.
-const CHIP_PADDING: f64 = 4.5;
+const CHIP_PADDING: f64 = 5.5;
+/// The room of the icon on a card.
+const ICON_WIDTH: f64 = 22.0;
 /// The spacing of the pips (dots) of a tally.
 const PIP_PITCH: f64 = 12.0;
 /// The widest remaining time for which a gauge reserves space.
 const WIDEST_TIME: &str = "000 ms";
 /// The maximum length of a gauge.
-const GAUGE_WIDTH: f64 = 140.0;
+const GAUGE_WIDTH: f64 = 112.0;
 /// The minimum length of a bar beside the label of its gauge.
 const TRACK_MIN: f64 = 32.0;
 
-/// The role and the state of a node, beside it or on its card.
+/// The role and the state of a node, beside it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Label {
     /// The lines of text.
@@ -75,12 +75,14 @@ pub enum Emphasis {
     Normal,
     /// Secondary text, in the text colour of its tone.
     Muted(Tone),
-    /// A chip with a coloured outline.
+    /// What a caption names, on the wash of a highlighter.
+    Marked,
+    /// A pale chip with a coloured outline.
     Outlined(Tone),
     /// A chip that is filled with a colour.
     Filled(Tone),
-    /// The role of a leader: a chip in inverse colours.
-    Leader,
+    /// A card with the icon of a thing.
+    Card(Thing, Tone),
     /// A violation: a red chip.
     Alert,
 }
@@ -92,7 +94,11 @@ impl Emphasis {
     }
 
     const fn padding(self) -> f64 {
-        if self.is_chip() { 2.0 * CHIP_PADDING } else { 0.0 }
+        match self {
+            Self::Normal | Self::Muted(_) => 0.0,
+            Self::Card(..) => 2.0 * CHIP_PADDING + ICON_WIDTH,
+            Self::Marked | Self::Outlined(_) | Self::Filled(_) | Self::Alert => 2.0 * CHIP_PADDING,
+        }
     }
 }
 
@@ -130,12 +136,19 @@ impl GaugeBar {
         let width = area.width - measure::width(WIDEST_TIME, Face::Note) - 2.0;
         Self {
             gauge: Gauge { label: "", ..gauge },
-            track: Rect::new(area.x, area.centre().y - 4.0, width, 8.0),
+            track: Rect::new(area.x, area.centre().y - 3.0, width, 6.0),
             at: Point::new(area.right(), area.centre().y + 4.0),
             anchor: Anchor::End,
             size: Face::Note.size(),
             has_reading: true,
         }
+    }
+
+    /// The same with the time one size larger, for a countdown that a caption is about.
+    pub(crate) fn stressed(gauge: Gauge, area: Rect) -> Self {
+        let (bar, size) = (Self::inline(gauge, area), Face::Headline.size());
+        let width = area.width - (area.width - bar.track.width) * size / bar.size;
+        Self { track: Rect { width, ..bar.track }, at: bar.at.offset(0.0, 2.0), size, ..bar }
     }
 
     /// A bar without text, which fills the width of `area`.
@@ -172,14 +185,11 @@ pub(super) fn lay_out(scene: &Scene, actor: &Actor, cell: &Cell, names: name::Pl
     }
     let (full, tight) = (height(&rows, 0.0), height(&rows, 1.0));
     let tightness = clamp((full - space.height) / (full - tight).max(1.0), 0.0, 1.0);
-    let spare = space.height - height(&rows, tightness);
-    let mut y = match cell.align {
-        Align::Top => space.y,
-        Align::Middle => space.y + spare / 2.0,
-        Align::Bottom => space.y + spare,
-    };
+    // The label is as near to its node as its area allows.
+    let used = height(&rows, tightness);
+    let mut y = clamp(cell.centre.y - used / 2.0, space.y, (space.bottom() - used).max(space.y));
     let mut label = Label {
-        has_name: names.is_label_of(actor, cell.body),
+        has_name: names.is_label_of(actor),
         omits_key_line: key_lines(&rows) < all_key_lines,
         ..Label::default()
     };
@@ -187,7 +197,7 @@ pub(super) fn lay_out(scene: &Scene, actor: &Actor, cell: &Cell, names: name::Pl
     for row in rows {
         let area = Rect::new(space.x, y, space.width, row.content.height(tightness));
         y = area.bottom();
-        let row_layout = RowLayout { area, anchor: cell.anchor, tightness };
+        let row_layout = RowLayout { area, anchor: cell.anchor, size_max: f64::MAX };
         let used = match row.content {
             Content::Text(lines, face, emphasis) => {
                 label.add_lines(&lines, face, emphasis, row_layout)
@@ -212,7 +222,9 @@ fn height(rows: &[Row], tightness: f64) -> f64 {
 fn shorten(rows: &mut Vec<Row>, height_max: f64, highest: Rank) -> bool {
     while height_max + 0.01 < height(rows, 1.0) {
         let lowest = rows.iter().enumerate().max_by_key(|(_, row)| row.rank);
-        match lowest.filter(|(_, row)| highest <= row.rank && 1 < rows.len()) {
+        // A name or a role stays if it is the last row.
+        let can_go = |row: &Row| highest <= row.rank && (1 < rows.len() || Rank::Role < row.rank);
+        match lowest.filter(|(_, row)| can_go(row)) {
             Some((index, _)) => _ = rows.remove(index),
             None => return false,
         }
@@ -230,8 +242,8 @@ fn width_min(text: &str, face: Face) -> f64 {
 struct RowLayout {
     area: Rect,
     anchor: Anchor,
-    /// From 0 for the full size and line spacing to 1 for the smallest.
-    tightness: f64,
+    /// A limit on the font size, beside that of the face.
+    size_max: f64,
 }
 
 impl RowLayout {
@@ -262,10 +274,10 @@ impl Label {
     ) -> Rect {
         let height = row.area.height / to_f64(lines.len());
         // The lines of one text have the same size.
-        let tightness = if lines.len() == 1 { row.tightness } else { 1.0 };
+        let size_max = if lines.len() == 1 { row.size_max } else { SIZE_MIN };
         let areas = lines.iter().enumerate().map(|(index, line)| {
             let area = Rect { y: row.area.y + to_f64(index) * height, height, ..row.area };
-            self.add_line(line, face, emphasis, RowLayout { area, tightness, ..row })
+            self.add_line(line, face, emphasis, RowLayout { area, size_max, ..row })
         });
         areas.reduce(|all, area| all.union(&area)).unwrap_or(row.area)
     }
@@ -275,29 +287,30 @@ impl Label {
         let room = row.area.width - emphasis.padding();
         let text = measure::fit(text, face, room * face.size() / SIZE_MIN + 0.01);
         let width_per_size = measure::width(&text, face) / face.size();
-        let preferred = face.size() * (1.0 - SHRINK_MAX * row.tightness);
+        let preferred = face.size().min(row.size_max);
         let size = preferred.min(room / width_per_size).max(SIZE_MIN);
         let aligned_area = row.aligned_area(width_per_size * size + emphasis.padding());
         let area =
             Rect { y: aligned_area.y + 0.75, height: aligned_area.height - 1.5, ..aligned_area };
         let anchor = if emphasis.is_chip() { Anchor::Middle } else { row.anchor };
-        let at = Point::new(x_of(area, anchor), area.centre().y + size * 0.35);
+        let indent = if matches!(emphasis, Emphasis::Card(..)) { 0.4 * ICON_WIDTH } else { 0.0 };
+        let at = Point::new(x_of(area, anchor) + indent, area.centre().y + size * 0.35);
         self.lines.push(LabelLine { text, at, anchor, face, size, emphasis, area });
         area
     }
 
     /// Adds the pips of a tally, and its text beside them.
     fn add_tally(&mut self, tally: Tally, row: RowLayout) -> Rect {
-        let (text, pips) = (tally.describe(), pips_width(tally));
-        let used = row.aligned_area(pips + measure::width(&text, Face::Text));
-        self.pips.extend((0..tally.need).map(|index| Pip {
+        let (text, pips) = (tally.brief(), pips_width(tally));
+        let used = row.aligned_area(pips + measure::width(&text, Face::Role));
+        self.pips.extend((0..tally.need.max(tally.have)).map(|index| Pip {
             centre: Point::new(used.x + (to_f64(index) + 0.5) * PIP_PITCH, used.centre().y),
             radius: 4.5,
             is_filled: index < tally.have,
         }));
         let area = Rect { x: used.x + pips, width: used.width - pips, ..used };
         let rest = RowLayout { area, anchor: Anchor::Start, ..row };
-        self.add_line(&text, Face::Text, Emphasis::Normal, rest);
+        self.add_line(&text, Face::Role, Emphasis::Normal, rest);
         used
     }
 
@@ -306,10 +319,10 @@ impl Label {
         let width = measure::width(&format!("{} {WIDEST_TIME}", gauge.label), Face::Note);
         let gauge =
             Gauge { label: if width <= row.area.width { gauge.label } else { "" }, ..gauge };
-        let area = row.aligned_area(GAUGE_WIDTH);
+        let area = row.aligned_area(GAUGE_WIDTH.max(width));
         self.gauge = Some(GaugeBar {
             gauge,
-            track: Rect { y: area.y + 3.0, height: 8.0, ..area },
+            track: Rect { y: area.y + 4.0, height: 6.0, ..area },
             at: Point::new(x_of(area, row.anchor), area.bottom() - 4.0),
             anchor: row.anchor,
             size: Face::Note.size(),
@@ -334,5 +347,5 @@ impl Label {
 }
 
 fn pips_width(tally: Tally) -> f64 {
-    to_f64(tally.need) * PIP_PITCH + 3.0
+    to_f64(tally.need.max(tally.have)) * PIP_PITCH + 3.0
 }

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use scene::geometry::{Point, elapsed, to_f64};
 use scene::{ActorId, Delivery, Dropped, Packet};
 
-use super::{Body, Layout, Route};
+use super::{Layout, Route};
 use crate::shapes::{self, DOT_RADIUS};
 
 /// The position and appearance of a message at one time.
@@ -17,8 +17,8 @@ pub struct PacketPose {
     pub point: Point,
     /// The unit vector in the direction of travel.
     pub direction: Point,
-    /// The far end of the tail. Equals the centre if the message is stationary.
-    pub tail: Point,
+    /// The way that it has just come, up to the centre.
+    pub trail: [Point; 5],
     /// The opacity, from 0 to 1.
     pub opacity: f64,
     /// The distance from the start of the link.
@@ -32,8 +32,9 @@ const LOST_AT: f64 = 0.6;
 const FADES_AT: f64 = 0.4;
 /// How far before the sign of a cut a message stops, so that both can be seen.
 const CUT_GAP: f64 = DOT_RADIUS + 7.0;
-/// The length of a tail.
-const TAIL: f64 = 20.0;
+/// The length of a trail, which must show behind a pill, and that of a message without a tag.
+const TRAIL: f64 = 110.0;
+const FAINT_TRAIL: f64 = 30.0;
 /// The sideways offset of messages from a straight link, so that opposing traffic does not overlap.
 const LANE: f64 = 4.0;
 /// The spacing of messages that follow each other closely.
@@ -81,6 +82,11 @@ impl Layout {
         arrow.map(Cow::Borrowed).or_else(|| self.route(packet.from, packet.to))
     }
 
+    /// Whether a message travels along the arrow of a watch.
+    pub(crate) fn is_notification(&self, packet: &Packet) -> bool {
+        self.tree.as_ref().is_some_and(|tree| tree.notification(packet).is_some())
+    }
+
     /// Like [`Self::packet`], but up to `lag` nearer to the sender.
     pub(super) fn lagging_packet(
         &self,
@@ -126,27 +132,29 @@ impl Layout {
                 reached = progress.min((at_sign - CUT_GAP / usable_length).max(when_cut));
             }
         }
-        let (fraction, tail, opacity) = match packet.delivery {
-            Delivery::InFlight => (reached, TAIL, 1.0),
-            Delivery::Lost => (reached, TAIL, fading(progress)?),
+        let (fraction, opacity) = match packet.delivery {
+            Delivery::InFlight => (reached, 1.0),
+            Delivery::Lost => (reached, fading(progress)?),
             // It waits near its sender, so that it does not seem about to arrive.
             Delivery::Held => {
                 let (index, count) = self.queue(packet);
-                ((count - index) * (QUEUE_PITCH / usable_length).min(0.7 / count), 0.0, 1.0)
+                ((count - index) * (QUEUE_PITCH / usable_length).min(0.7 / count), 1.0)
             }
             Delivery::Queued => {
                 let (index, count) = self.queue(packet);
-                (1.0 - index * (QUEUE_PITCH / usable_length).min(0.7 / count), 0.0, 1.0)
+                (1.0 - index * (QUEUE_PITCH / usable_length).min(0.7 / count), 1.0)
             }
         };
         let distance = first + (usable_length * fraction - lag).max(0.0);
         let point = point_at(distance);
         let direction = point.direction_to(point_at(distance + 1.0));
-        let tail = point_at((distance - tail).max(0.0));
+        let behind =
+            (distance - first).min(if packet.tag.is_empty() { FAINT_TRAIL } else { TRAIL });
+        let trail = [1.0, 0.75, 0.5, 0.25, 0.0].map(|part| point_at(distance - part * behind));
         Some(PacketPose {
             point,
             direction,
-            tail,
+            trail,
             opacity,
             travelled: distance,
             progress: fraction,
@@ -155,13 +163,8 @@ impl Layout {
 
     /// The distance from the end of a link at which a message clears the node and its timer.
     fn inset(&self, id: ActorId) -> f64 {
-        let timer =
-            self.placement(id).filter(|it| !it.is_framed && self.tree.is_none()).map(|it| match it
-                .body
-            {
-                Body::Node { radius } => shapes::outer_radius(radius) - radius,
-                Body::Card(_) => 0.0,
-            });
+        let node = self.placement(id).filter(|it| !it.is_framed && self.tree.is_none());
+        let timer = node.map(|it| shapes::outer_radius(it.radius) - it.radius);
         timer.unwrap_or(0.0) + DOT_RADIUS + 2.0
     }
 

@@ -2,7 +2,7 @@
 
 use scene::{Actor, ActorId, Scene, Shape, Tone};
 
-use super::{Body, Emphasis};
+use super::Emphasis;
 use crate::measure::{self, Face};
 use crate::shapes::SIZE_MIN;
 use crate::wrap::wrap;
@@ -23,29 +23,24 @@ pub(super) enum Place {
 }
 
 impl Place {
-    /// The bodies, if each has room for its name. A card has its label inside, and so does not count.
-    pub(super) fn of(scene: &Scene, mut bodies: impl Iterator<Item = (ActorId, Body)>) -> Self {
-        let is_too_small = |(id, body): (ActorId, Body)| {
+    /// The bodies, if each of these radii has room for its name.
+    pub(super) fn of(scene: &Scene, mut bodies: impl Iterator<Item = (ActorId, f64)>) -> Self {
+        let is_too_small = |(id, radius): (ActorId, f64)| {
             let named = scene.actor(id).filter(|actor| actor.is_named() && !actor.is_hidden);
-            matches!(body, Body::Node { .. })
-                && named.is_some_and(|actor| size_in_body(actor, body).is_none())
+            named.is_some_and(|actor| size_in_body(actor, radius).is_none())
         };
         if bodies.any(is_too_small) { Self::Labels } else { Self::Bodies }
     }
 
-    /// Whether the label of a node with this body begins with a display name.
-    pub(super) fn is_label_of(self, actor: &Actor, body: Body) -> bool {
-        actor.is_named() && (self == Self::Labels || matches!(body, Body::Card(_)))
+    /// Whether the label of a node begins with a display name.
+    pub(super) fn is_label_of(self, actor: &Actor) -> bool {
+        actor.is_named() && self == Self::Labels
     }
 }
 
-/// The font size of a display name in this body. `None` if it has no room.
-pub(super) fn size_in_body(actor: &Actor, body: Body) -> Option<f64> {
-    let Body::Node { radius } = body else { return None };
-    if !actor.value.is_empty() {
-        return None;
-    }
-    size_within(actor, radius)
+/// The font size of a display name in a body of this radius. `None` if it has no room.
+pub(super) fn size_in_body(actor: &Actor, radius: f64) -> Option<f64> {
+    size_within(actor, radius).filter(|_| actor.value.is_empty())
 }
 
 /// The same for a body of this radius that shows no value.
@@ -53,8 +48,7 @@ pub(super) fn size_within(actor: &Actor, radius: f64) -> Option<f64> {
     if !actor.is_named() {
         return None;
     }
-    // A server gets the room of its narrowest outline, so that a new role keeps its name's size.
-    let room = radius * if actor.shape == Shape::Card { 1.72 } else { 1.6 };
+    let room = radius * if actor.shape == Shape::Storage { 1.6 } else { 1.72 };
     let width_per_size =
         measure::width(&actor.display_name, Face::Headline) / Face::Headline.size();
     let size = (room / width_per_size).min((radius * 0.52).max(SIZE_IN_BODY_MIN));

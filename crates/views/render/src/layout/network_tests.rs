@@ -137,17 +137,6 @@ fn partition_regions_enclose_their_nodes() {
 }
 
 #[test]
-fn only_sides_speak_of_quorums_in_partition() {
-    for (groups, is_named) in [(&[][..], true), (&[&[0][..]][..], false)] {
-        let mut scene = partitioned(3, 0, groups);
-        scene.actors[0].in_quorum = true;
-        let layout = arrange(&scene, 1280.0, 450.0);
-        let role = &layout.placements[0].label.lines[0].text;
-        assert_eq!(role.ends_with("quorum"), is_named, "{role}");
-    }
-}
-
-#[test]
 fn partition_boundary_stops_links_and_messages() {
     let scene = partitioned(5, 2, &[&[0, 4, 5]]);
     let layout = arrange(&scene, 960.0, 420.0);

@@ -10,8 +10,7 @@ use super::partition::PartitionLayout;
 use super::route::Routes;
 use super::tiling::Part;
 use super::{
-    Layout, Placement, Title, counter, enlarge, in_place, label, links, motion, name, region, ring,
-    sets, sides,
+    Layout, Placement, Title, counter, in_place, label, links, motion, name, ring, sets, sides,
 };
 
 /// The positions of the nodes of a cluster on a stage of a given size.
@@ -25,7 +24,6 @@ pub struct LayoutPlan {
     tiers: Vec<Tier>,
     channels: Vec<(ActorId, ActorId)>,
     parts: Vec<Part>,
-    is_terse: bool,
     arrangement: Arrangement,
     partition: PartitionLayout,
 }
@@ -54,7 +52,6 @@ impl LayoutPlan {
             tiers: scene.tiers.clone(),
             channels: scene.channels.clone(),
             parts: Part::all(scene),
-            is_terse: scene.is_terse,
             arrangement,
             partition,
         }
@@ -63,7 +60,6 @@ impl LayoutPlan {
     /// Whether the plan was made for the nodes, links and partition of this scene.
     pub fn matches(&self, scene: &Scene) -> bool {
         self.tiers == scene.tiers
-            && self.is_terse == scene.is_terse
             && self.channels == scene.channels
             && scene.actors.iter().map(|actor| &actor.display_name).eq(&self.names)
             && self.parts == Part::all(scene)
@@ -73,12 +69,12 @@ impl LayoutPlan {
     /// Lays out a scene with this plan.
     pub fn lay_out(&self, scene: &Scene) -> Layout {
         let Arrangement { zoom, titles, cells, routes } = &self.arrangement;
-        let names = name::Place::of(scene, cells.iter().map(|cell| (cell.id, cell.body)));
+        let names = name::Place::of(scene, cells.iter().map(|cell| (cell.id, cell.radius)));
         let placement = |cell: &Cell| {
-            let Cell { id, centre, body, frame, is_framed, .. } = *cell;
+            let Cell { id, centre, radius, frame, is_framed, .. } = *cell;
             let label =
                 label::lay_out(scene, scene.actor(id).filter(|it| !it.is_hidden)?, cell, names);
-            Some(Placement { id, centre, body, label, frame, is_framed })
+            Some(Placement { id, centre, radius, label, frame, is_framed })
         };
         let mut layout = Layout {
             width: self.size.x,
@@ -89,7 +85,6 @@ impl LayoutPlan {
             partition: self.partition.described(scene),
             link_notes: Vec::new(),
             has_walls: self.partition.is_divided(),
-            quorum: None,
             sets: Vec::new(),
             counters: Vec::new(),
             tree: None,
@@ -99,10 +94,8 @@ impl LayoutPlan {
         };
         layout.cuts = links::cuts(scene, &layout);
         layout.link_notes = links::notes(scene, &layout);
-        layout.quorum = region::quorum(scene, &layout);
         sets::add(scene, &mut layout);
         layout.counters = counter::lay_out(scene, &layout);
-        enlarge::subjects(scene, &mut layout);
         layout
     }
 }

@@ -14,7 +14,7 @@ use polygon::{Edge, Rotation};
 use scene::geometry::{Point, Rect, to_f64};
 use scene::{Actor, ActorId, Group, Order, Scene};
 
-use super::cell::{self, Axis, Cell, LABEL_HEIGHT, LABEL_WIDTH, RADIUS_MAX};
+use super::cell::{self, Axis, Cell};
 use super::detour::Router;
 use super::homes::Homes;
 use super::name;
@@ -37,28 +37,27 @@ struct Detail {
 }
 
 /// From the most detailed level down.
-const DETAILS: [Detail; 13] = [
-    Detail::new(192.0, LABEL_HEIGHT, RADIUS_MAX, 1.0),
-    Detail::new(168.0, LABEL_HEIGHT, RADIUS_MAX, 0.98),
-    Detail::new(LABEL_WIDTH, LABEL_HEIGHT, 30.0, 0.96),
-    Detail::new(140.0, 68.0, 24.0, 0.88),
-    Detail::new(124.0, 68.0, 21.0, 0.82),
-    Detail::new(136.0, 57.0, 21.0, 0.66),
-    Detail::new(112.0, 57.0, 20.0, 0.6),
+const DETAILS: [Detail; 18] = [
+    Detail::new(160.0, 76.0, 38.0, 0.98),
+    Detail::new(140.0, 68.0, 36.0, 0.96),
+    Detail::new(120.0, 64.0, 35.0, 0.93),
+    Detail::new(120.0, 64.0, 31.0, 0.91),
+    Detail::new(120.0, 64.0, 27.0, 0.88),
+    Detail::new(106.0, 57.0, 31.0, 0.85),
+    Detail::new(106.0, 57.0, 27.0, 0.8),
+    Detail::new(104.0, 51.0, 25.0, 0.76),
+    Detail::new(104.0, 51.0, 22.0, 0.68),
+    Detail::new(100.0, 47.0, 19.0, 0.59),
+    // On a phone, whose nodes would otherwise be specks among their labels.
+    Detail::new(92.0, 35.0, 24.0, 0.56),
     Detail::new(100.0, 47.0, 16.0, 0.5),
+    Detail::new(92.0, 35.0, 19.0, 0.48),
     Detail::new(100.0, 35.0, 15.0, 0.4),
     Detail::new(92.0, 35.0, 14.0, 0.34),
     Detail::new(114.0, 17.0, 14.0, 0.18),
     Detail::new(109.0, 17.0, 12.0, 0.14),
     // Seven peers across a phone, where all wider labels would be too small to read.
     Detail::new(80.0, 51.0, 14.0, 0.13),
-];
-
-/// Tried first for a terse scene, whose labels can give some of their room to the nodes.
-const TERSE_DETAILS: [Detail; 3] = [
-    Detail::new(120.0, 57.0, RADIUS_MAX, 1.1),
-    Detail::new(112.0, 57.0, 27.0, 1.05),
-    Detail::new(104.0, 57.0, 23.0, 1.0),
 ];
 
 impl Detail {
@@ -149,7 +148,7 @@ fn search(scene: &Scene, parts: &[Part], stage: Point, homes: Option<&Homes>) ->
     let zoom_ample = cell::zoom_ample(stage);
     let mut best = None;
     let mut best_detail = &DETAILS[0];
-    for detail in TERSE_DETAILS.iter().filter(|_| scene.is_terse).chain(&DETAILS) {
+    for detail in &DETAILS {
         let score = score_of(&best);
         if detail.score * legibility(zoom_ample) <= score {
             break;

@@ -11,6 +11,8 @@ use crate::shapes;
 
 /// The number of straight segments in a curve.
 const SEGMENTS: usize = 20;
+/// The radius of the corners of a [`rounded`] path.
+pub(super) const CORNER: f64 = 10.0;
 
 /// The paths from senders to receivers.
 pub(super) type Routes = BTreeMap<(ActorId, ActorId), Route>;
@@ -114,4 +116,18 @@ pub(super) fn curve([start, first, second, end]: [Point; 4]) -> impl Iterator<It
 pub(super) fn bend(from: Point, to: Point) -> impl Iterator<Item = Point> {
     let pull = (to.x - from.x) * 0.4;
     curve([from, from.offset(pull, 0.0), to.offset(-pull, 0.0), to])
+}
+
+/// A path through these points with round corners, which stay close to it.
+pub(super) fn rounded(mut points: Vec<Point>) -> Vec<Point> {
+    points.dedup();
+    let mut path = vec![points[0]];
+    for corner in points.windows(3) {
+        let &[before, at, after] = corner else { continue };
+        let toward =
+            |other| at.advanced(at.direction_to(other), CORNER.min(at.distance(other) / 2.0));
+        path.extend(curve([toward(before), at, at, toward(after)]).step_by(4));
+    }
+    path.extend(points.last());
+    path
 }

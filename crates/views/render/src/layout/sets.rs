@@ -5,7 +5,7 @@ use std::f64::consts::TAU;
 use scene::geometry::{Point, Rect, clamp, to_f64, unit_vector};
 use scene::{ActorSet, Scene, Tone};
 
-use super::{Body, Layout, Placement};
+use super::{Layout, Placement};
 use crate::measure::{self, Face};
 use crate::shapes;
 
@@ -79,13 +79,6 @@ fn outline(scene: &Scene, set: &ActorSet, layout: &Layout) -> Option<SetOutline>
     })
 }
 
-fn radius(node: &Placement) -> f64 {
-    match node.body {
-        Body::Node { radius } => radius,
-        Body::Card(card) => card.centre().distance(Point::new(card.x, card.y)),
-    }
-}
-
 fn dot(a: Point, b: Point) -> f64 {
     a.x * b.x + a.y * b.y
 }
@@ -96,7 +89,7 @@ fn hull(nodes: &[&Placement], gap: f64) -> Vec<Point> {
     let corner = |index: usize| {
         // Half a step keeps the directions off the axes, along which nodes often tie.
         let direction = unit_vector((to_f64(index) + 0.5) * TAU / to_f64(CORNERS));
-        let edges = nodes.iter().map(|node| node.centre.advanced(direction, radius(node) + gap));
+        let edges = nodes.iter().map(|node| node.centre.advanced(direction, node.radius + gap));
         edges.reduce(|a, b| if dot(a, direction) < dot(b, direction) { b } else { a })
     };
     (0..CORNERS).filter_map(corner).collect()
@@ -116,7 +109,7 @@ fn outward((from, to): (Point, Point)) -> Point {
 fn intrudes(node: &Placement, hull: &[Point]) -> bool {
     edges(hull).all(|edge| {
         let outside = dot(node.centre, outward(edge)) - dot(edge.0, outward(edge));
-        outside < radius(node) / 2.0
+        outside < node.radius / 2.0
     })
 }
 

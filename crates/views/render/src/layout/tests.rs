@@ -3,10 +3,10 @@
 use scene::geometry::Rect;
 use scene::{
     Actor, ActorId, Delivery, Group, Lifecycle, Link, LinkState, Packet, PacketKind, Scene, Shape,
-    StateLine, Tally, Tone,
+    Standing, StateLine, Subject, Tally, Tone,
 };
 
-use super::{Body, Emphasis, Layout, Traffic, arrange};
+use super::{Emphasis, Layout, Traffic, arrange};
 use crate::shapes::DOT_RADIUS;
 
 const DESKTOP: (f64, f64) = (1280.0, 450.0);
@@ -27,7 +27,7 @@ pub(crate) fn scene(servers: u8, clients: u8) -> Scene {
         id,
         name: format!("n{id}"),
         group: if id < servers { Group::Server } else { Group::Client },
-        shape: if id < servers { Shape::Circle } else { Shape::Card },
+        shape: if id < servers { Shape::Server } else { Shape::Client },
         role: "Candidate".into(),
         state: vec![
             StateLine::plain("promised 12.2"),
@@ -122,9 +122,11 @@ fn ring_fills_desktop_viewport() {
         assert!(0.5 * DESKTOP.0 < all.width * layout.zoom, "{all:?}");
         assert!(0.9 * DESKTOP.1 < all.height * layout.zoom, "{all:?}");
         for placement in &layout.placements {
-            assert!(matches!(placement.body, Body::Node { radius } if 32.0 < radius * layout.zoom));
+            assert!(32.0 < placement.radius * layout.zoom);
             assert_eq!(placement.label.lines.len(), 4);
-            assert!(placement.label.lines.iter().all(|line| 14.0 < line.size * layout.zoom));
+            let sizes = placement.label.lines.iter().map(|line| line.size * layout.zoom);
+            let smallest = sizes.fold(f64::MAX, f64::min);
+            assert!(14.0 < smallest, "{servers}+{clients}: {smallest} at {}", layout.zoom);
             let filled: Vec<bool> = placement.label.pips.iter().map(|pip| pip.is_filled).collect();
             assert_eq!(filled, [true, true, false]);
         }
@@ -151,7 +153,7 @@ fn state_change_keeps_positions() {
     for (width, height) in &SIZES[..5] {
         let [full, bare] = [&full, &bare].map(|scene| arrange(scene, *width, *height));
         for (full, bare) in full.placements.iter().zip(&bare.placements) {
-            assert_eq!((full.centre, full.body), (bare.centre, bare.body));
+            assert_eq!((full.centre, full.radius), (bare.centre, bare.radius));
             assert_eq!(full.label.lines[0].text, bare.label.lines[0].text, "the role comes first");
         }
     }
@@ -171,21 +173,40 @@ fn degenerate_inputs_give_finite_positions() {
 
 #[test]
 fn label_shows_role_and_fault() {
-    for (lifecycle, shape, cuts, text, emphasis) in [
-        (Lifecycle::Up, Shape::Hexagon, 1, "Leader", Emphasis::Leader),
-        (Lifecycle::Up, Shape::Hexagon, 2, "Leader · isolated", Emphasis::Leader),
-        (Lifecycle::Paused, Shape::Spiked, 0, "Leader · paused", Emphasis::Filled(Tone::Bad)),
-        (Lifecycle::Crashed, Shape::Circle, 0, "crashed", Emphasis::Muted(Tone::Plain)),
-        (Lifecycle::Wiped, Shape::Circle, 0, "disk lost", Emphasis::Muted(Tone::Plain)),
+    for (lifecycle, is_byzantine, cuts, text, emphasis) in [
+        (Lifecycle::Up, false, 1, "Leader", Emphasis::Normal),
+        (Lifecycle::Up, false, 2, "Leader · isolated", Emphasis::Normal),
+        (Lifecycle::Paused, true, 0, "Leader · paused", Emphasis::Filled(Tone::Bad)),
+        (Lifecycle::Crashed, false, 0, "crashed", Emphasis::Muted(Tone::Bad)),
+        (Lifecycle::Wiped, false, 0, "disk lost", Emphasis::Muted(Tone::Bad)),
     ] {
         let mut scene = scene(3, 0);
-        let first = scene.actors[0].clone();
+        let (first, standing) = (scene.actors[0].clone(), Standing::Leader);
         scene.actors[0] =
-            Actor { role: "Leader".into(), is_leader: true, lifecycle, shape, ..first };
+            Actor { role: "Leader".into(), standing, lifecycle, is_byzantine, ..first };
         scene.links = (1..=cuts).map(|to| Link { from: 0, to, state: LinkState::Cut }).collect();
         let line = &desktop(&scene).placements[0].label.lines[0];
         assert_eq!((&*line.text, line.emphasis), (text, emphasis));
     }
+}
+
+#[test]
+fn label_leaves_out_the_usual_until_a_caption_names_it() {
+    let mut scene = scene(3, 0);
+    let state = vec![StateLine::implied("commit 2"), StateLine::plain("voted for n1")];
+    scene.actors[0] =
+        Actor { role: "Follower".into(), state, tally: None, ..scene.actors[0].clone() };
+    let lines = |scene: &Scene| -> Vec<String> {
+        let label = desktop(scene).placements.swap_remove(0).label;
+        label.lines.iter().map(|line| format!("{} {:?}", line.text, line.face)).collect()
+    };
+    assert_eq!(lines(&scene), ["voted for n1 Text"]);
+    scene.spotlight.subjects.push(Subject::Actor(0));
+    scene.spotlight.is_written = true;
+    scene.spotlight.facts.push((0, "commit 2".to_owned()));
+    assert_eq!(lines(&scene), ["commit 2 Headline", "voted for n1 Text"]);
+    scene.spotlight.facts = vec![(0, "Follower".to_owned())];
+    assert_eq!(lines(&scene), ["Follower Headline", "voted for n1 Text"]);
 }
 
 #[test]

@@ -11,6 +11,8 @@ pub(super) const GAP: f64 = 20.0;
 const PADDING: f64 = 6.0;
 /// The padding of a part without a region, which keeps halos on the stage.
 const INSET: f64 = 2.0;
+/// The room above the nodes, into which a crown reaches.
+const HEADROOM: f64 = 4.0;
 /// The height of a line of a region's heading.
 pub(super) const HEADING_LINE: f64 = 17.0;
 /// The width that a heading needs: for two lines, and for one.
@@ -65,7 +67,7 @@ impl Part {
     }
 
     fn heading_height(&self, width: f64) -> f64 {
-        to_f64(self.heading_lines(width)) * HEADING_LINE + if self.has_heading { 4.0 } else { 0.0 }
+        to_f64(self.heading_lines(width)) * HEADING_LINE + HEADROOM
     }
 
     const fn padding(&self) -> f64 {

@@ -37,9 +37,9 @@ const DOTS_MAX: usize = 40;
 const BURST: usize = 4;
 const HEIGHT: f64 = 22.0;
 /// How much larger the pill of a subject is, if it has the room.
-const SUBJECT_SCALE: f64 = 1.3;
-/// The padding at the ends of a pill: before the text, and for the arrow.
-const ENDS: (f64, f64) = (9.0, 20.0);
+const SUBJECT_SCALE: f64 = Face::FigureBold.size() / Pill::FACE.size();
+/// The padding at each end of a pill.
+const PADDING: f64 = 9.0;
 /// The distance that a pill keeps from everything else.
 const CLEARANCE: f64 = 2.0;
 /// The candidate offsets of a pill from its message, best first: along the link, and sideways.
@@ -118,7 +118,7 @@ impl Marker {
 pub struct Pill {
     /// The marker of the labelled copy.
     pub marker: Marker,
-    /// The tag, prefixed with a cross for a refusal, and followed by the size of a burst, a loss
+    /// The tag, prefixed with a tick or a cross for a reply, and followed by the size of a burst, a loss
     /// or a hold.
     pub text: String,
     /// The bounding box.
@@ -134,11 +134,11 @@ pub struct Pill {
 
 impl Pill {
     /// The font.
-    pub const FACE: Face = Face::Text;
+    pub const FACE: Face = Face::Role;
 
     /// The midpoint of the text's baseline.
     pub fn baseline(&self) -> Point {
-        self.area.centre().offset(self.side() * (ENDS.0 - ENDS.1) / 2.0, self.size() * 0.35)
+        self.area.centre().offset(0.0, self.size() * 0.35)
     }
 
     /// The font size.
@@ -146,23 +146,10 @@ impl Pill {
         Self::FACE.size() * self.scale
     }
 
-    /// The corners of the arrowhead that shows the direction of travel.
-    pub fn arrow(&self) -> [Point; 3] {
-        let middle = self.area.centre().offset(self.side() * (self.area.width / 2.0 - 11.0), 0.0);
-        let ahead = self.marker.pose.direction;
-        let corner = |side| middle.advanced(ahead, -4.0).advanced(ahead.perpendicular(), side);
-        [middle.advanced(ahead, 6.0), corner(3.8), corner(-3.8)]
-    }
-
     /// The line that connects the pill to its message, unless the pill covers the message.
     pub fn leader_line(&self) -> Option<(Point, Point)> {
         let at = self.marker.pose.point;
         (!self.area.contains(at)).then(|| (at, leader_line_end(&self.area, at)))
-    }
-
-    /// The end that has the arrow: 1 for the right, -1 for the left.
-    fn side(&self) -> f64 {
-        if self.marker.pose.direction.x < -0.01 { -1.0 } else { 1.0 }
     }
 }
 
@@ -374,7 +361,11 @@ impl Traffic {
                 continue;
             }
             let copies: Vec<&Marker> = self.copies(marker, scene).take(COPIES_MAX).collect();
-            let prefix = if packet.kind == PacketKind::Refused { "✕ " } else { "" };
+            let prefix = match packet.kind {
+                PacketKind::Request => "",
+                PacketKind::Granted => "✓ ",
+                PacketKind::Refused => "✕ ",
+            };
             let short = format!("{prefix}{}", packet.tag);
             let long = match marker.label_count - 1 {
                 0 if packet.delivery == Delivery::Held => Some(format!("{short} · held")),
@@ -412,7 +403,7 @@ impl Traffic {
         scene: &Scene,
         stage: Rect,
     ) -> Option<Pill> {
-        let width = scale * measure::width(&text, Pill::FACE) + ENDS.0 + ENDS.1;
+        let width = scale * measure::width(&text, Pill::FACE) + 2.0 * PADDING;
         let half = Point::new(width / 2.0, scale * HEIGHT / 2.0);
         let packet_of = |marker: &Marker| &scene.packets[marker.packet];
         let hides_dot = |area: &Rect, exempt: &Marker| {

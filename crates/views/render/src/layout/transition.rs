@@ -9,7 +9,7 @@ use scene::geometry::{Point, to_f64};
 
 use super::partition::PartitionLayout;
 use super::tree::TreeLayout;
-use super::{Body, Label, Layout, Placement, Route};
+use super::{Label, Layout, Placement, Route};
 
 /// The number of straight segments of a link whose path changes.
 const SEGMENTS: usize = 24;
@@ -61,7 +61,6 @@ impl Transition {
             titles: Vec::new(),
             link_notes: Vec::new(),
             counters: Vec::new(),
-            quorum: None,
             sets: Vec::new(),
             ..self.end.clone()
         }
@@ -116,18 +115,12 @@ impl Transition {
         }
         let shift = |start: Point, end: Point| self.blend(start, end).offset(-end.x, -end.y);
         let by = shift(start.centre, end.centre);
-        let body = match (start.body, end.body) {
-            (Body::Node { radius: old }, Body::Node { radius }) => {
-                Body::Node { radius: old + (radius - old) * self.progress() }
-            }
-            (_, body) => body.moved(by),
-        };
         let labels = [start, end].map(|it| it.label.bounds.centre());
         // Within a tree, a label keeps its place beside its node.
         let slides = !end.is_framed && !start.label.lines.is_empty() && self.trees().is_none();
         Placement {
             centre: end.centre.offset(by.x, by.y),
-            body,
+            radius: start.radius + (end.radius - start.radius) * self.progress(),
             frame: end.frame.moved(by),
             label: moved(end.label.clone(), if slides { shift(labels[0], labels[1]) } else { by }),
             ..end.clone()

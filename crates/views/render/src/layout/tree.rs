@@ -4,7 +4,7 @@
 //! top. The upper rows are those above the leaves. Each client has a column outside the area, and
 //! the nodes that it owns are at the top of that column. So has a session that it has left behind.
 //! On a narrow stage the columns become rows.
-//! Watches are arrows, along which their notifications travel. A client's other messages travel
+//! A watch is a line from its client, along which its notification travels. A client's other messages travel
 //! straight between it and the edge of the service, and its label names its server.
 //!
 //! Invariant: columns stand in the order of their nodes, and servers move only for a partition, or
@@ -36,7 +36,7 @@ use scene::geometry::{Point, Rect};
 use scene::{ActorId, Connection, Order, Packet, Prominence, Scene, Tone, TreeChange, TreeShape};
 
 use super::cell::Axis;
-use super::{Anchor, Body, GaugeBar, Layout, Placement, Route, counter, motion};
+use super::{Anchor, GaugeBar, Layout, Placement, Route, counter, motion};
 use crate::measure::{self, Face};
 
 /// The parts of a layout that only a tree has.
@@ -54,7 +54,7 @@ pub struct TreeLayout {
     pub old_sessions: Vec<TreeCard>,
     /// The places of the buttons that heal its cuts.
     pub repairs: Vec<Repair>,
-    /// The regions of a partition, and the halos and rings that show the state of a node.
+    /// The regions of a partition, and the walls around servers that are cut off.
     pub marks: Vec<TreeMark>,
     /// The corners of the tinted area.
     corners: Vec<Point>,
@@ -64,7 +64,7 @@ pub struct TreeLayout {
     server_area: Rect,
     /// The strip between each client and the service.
     gates: Vec<(ActorId, Rect)>,
-    /// The nodes outside the service, whose bodies are boxes, in the order in which they stand.
+    /// The nodes outside the service, in the order in which they stand.
     clients: Vec<ActorId>,
     /// The servers from left to right.
     servers: Vec<ActorId>,
@@ -147,15 +147,10 @@ impl TreeCard {
     pub const CORNER: f64 = 9.0;
     /// The distance between the two lines of a double outline.
     pub const INNER: f64 = 3.0;
-    /// The radius of the corners of [`Self::owner_tab`].
-    pub const TAB_CORNER: f64 = 4.0;
 
-    /// The tab in the owner's colour, relative to the centre. It stands on the left edge, so the
-    /// fill and the outline still say whether the node leads or is wrong.
-    pub fn owner_tab(&self) -> Option<(Rect, Tone)> {
-        let outline = self.outline();
-        let tab = Rect::new(outline.x - 5.0, outline.y + 5.0, 11.0, outline.height - 10.0);
-        Some((tab, self.owner_tone?))
+    /// Whether it stands for one node of the tree.
+    pub const fn is_node(&self) -> bool {
+        matches!(self.item, TreeItem::Node(_))
     }
 
     /// The box, relative to its centre.
@@ -206,24 +201,33 @@ pub struct TreeLine {
     pub route: Route,
     /// The place of the line in the spotlight.
     pub prominence: Prominence,
+    /// The colour of the client that owns or watches.
+    pub tone: Tone,
     /// For the line to an owner, the server and the client whose link it stands for.
     pub link: Option<(ActorId, ActorId)>,
 }
 
 impl TreeLine {
-    /// The corners of the arrowhead at the end of the line, if it is an arrow.
-    pub fn arrowhead(&self) -> Option<[Point; 3]> {
-        let length = match self.kind {
+    /// The box of the eye or the bell of a watch, which is next to the node.
+    pub fn sign(&self) -> Option<Rect> {
+        let distance = match self.kind {
+            LineKind::Watch => self.route.length() - 4.0,
+            LineKind::FiredWatch => 4.0,
             LineKind::Branch
             | LineKind::BrokenBranch
             | LineKind::Owner
             | LineKind::BrokenOwner
-            | LineKind::Wall => {
-                return None;
-            }
-            LineKind::Watch => 9.0,
-            LineKind::FiredWatch => 12.0,
+            | LineKind::Wall => return None,
         };
+        Some(Rect::square(self.route.point_at(distance), 9.0))
+    }
+
+    /// The corners of the arrowhead at the end of a watch that has fired.
+    pub fn arrowhead(&self) -> Option<[Point; 3]> {
+        if self.kind != LineKind::FiredWatch {
+            return None;
+        }
+        let length = 12.0;
         let end = self.route.point_at(self.route.length());
         let ahead = self.route.point_at(self.route.length() - length / 2.0).direction_to(end);
         let tip = end.advanced(ahead, 3.0);
@@ -268,8 +272,6 @@ pub struct TreeMark {
 /// The meaning of a mark.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MarkKind {
-    /// A halo: the node leads an election, is notified, or has a fault or a warning.
-    Halo(Tone),
     /// A dashed wall around a server whose links are all cut.
     CutOff,
     /// The servers on one side of a partition, or clients on a side without a quorum.
@@ -290,12 +292,11 @@ impl TreeLayout {
     /// The halo of a node and the radius of its corners. It is tight, because no timer is around
     /// the node and its label is near. Its mark and its selection have the same outline, so that
     /// they never show as several.
-    pub(crate) fn halo(&self, placement: &Placement) -> Option<(Rect, f64)> {
-        let Body::Node { radius } = placement.body else { return None };
-        Some(match self.clients.contains(&placement.id) {
-            true => actors::client_halo(placement.centre, radius),
-            false => actors::server_halo(placement.centre, radius),
-        })
+    pub(crate) fn halo(&self, placement: &Placement) -> (Rect, f64) {
+        match self.clients.contains(&placement.id) {
+            true => actors::client_halo(placement.centre, placement.radius),
+            false => actors::server_halo(placement.centre, placement.radius),
+        }
     }
 
     /// The areas that no label of a message may cover.
@@ -386,6 +387,5 @@ pub fn arrange_with_selection(
         ..Layout::default()
     };
     layout.counters = counter::lay_out(scene, &layout);
-    super::enlarge::subjects(scene, &mut layout);
     layout
 }

@@ -7,6 +7,8 @@ use super::{GAP, WIDTH_MIN, column_width};
 
 /// The width of a fold, whose heading has up to four digits.
 const FOLD_WIDTH: f64 = 40.0;
+/// A log with fewer entries is filled up with empty columns.
+const SHORT: u64 = 8;
 
 /// A column of a log table.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -76,8 +78,11 @@ impl<'a> Columns<'a> {
                 columns = Self::new(panel, Some(compared), max_width - spare);
             }
         }
-        while scene.shows_next_index
-            && let Some(last) = columns.shown.last().and_then(Column::index)
+        // Empty columns show that a short log is a table, and where its entries will go.
+        let is_short =
+            |last| last < SHORT && !scene.hides_cluster && !is_given && panel.has_terms();
+        while let Some(last) = columns.shown.last().and_then(Column::index)
+            && (scene.shows_next_index || is_short(last))
             && columns.width() + GAP + column_width(panel, last + 1) <= max_width
         {
             columns.shown.push(Column::Entries { panel, index: last + 1 });

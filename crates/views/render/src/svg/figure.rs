@@ -130,8 +130,8 @@ fn room_beside(scene: &Scene, log: &LogPanel, planned: Option<&[Panel]>) -> Opti
 fn log_zoom(log: &LogPanel, room: u16, width: f64) -> f64 {
     match room {
         _ if width < 900.0 || 5 < log.rows.len() => 1.0,
-        ..=230 => 1.4,
-        231..=300 => 1.2,
+        ..=240 => 1.4,
+        241..=320 => 1.2,
         _ => 1.0,
     }
 }

@@ -1,9 +1,10 @@
 //! Renders a table below the stage. Decided cells are solid, and tentative ones dashed.
 
 use scene::geometry::{Point, Rect, to_f64};
-use scene::{GridCell, GridPanel, Prominence, Spotlight, Tone};
+use scene::{EntryState, GridCell, GridPanel, Prominence, Spotlight, Tone};
 
-use super::{TextStyle, Theme, push, write_line, write_text};
+use super::{TextStyle, Theme, write_line, write_pieces, write_text};
+use crate::cast::entry;
 use crate::layout::Anchor;
 use crate::measure::{self, Face, MONO_ADVANCE};
 use crate::shapes::number;
@@ -155,13 +156,11 @@ fn cell(
     (at, width): (Point, f64),
     theme: &Theme,
 ) -> f64 {
-    let colour = theme.fill(cell.tone);
-    let edge = if colour == theme.panel { theme.faint } else { theme.stroke(cell.tone) };
-    let (style, ink) = if cell.is_solid {
-        (format!("fill=\"{colour}\" stroke=\"{edge}\""), theme.text_on(cell.tone))
-    } else {
-        (format!("fill=\"none\" stroke=\"{edge}\" stroke-dasharray=\"3 2\""), theme.ink)
+    let state = if cell.is_solid { EntryState::Committed } else { EntryState::Stored };
+    let look = |height| {
+        entry::entry(Rect::new(at.x, at.y, width, height), state, cell.tone, Prominence::Normal)
     };
+    let ink = theme.colour(look(0.0).1);
     let mut label = String::new();
     let indent = indent(cell);
     if !cell.discarded.is_empty() {
@@ -173,9 +172,8 @@ fn cell(
         write_line(&mut label, start, start.offset(indent - GAP, 0.0), &pen);
     }
     let height = text(&mut label, content, at.offset(indent, 0.0), width - indent, ink);
-    let [x, y, w, h] = [at.x, at.y, width, height].map(number);
-    let geometry = format!("x=\"{x}\" y=\"{y}\" width=\"{w}\" height=\"{h}\"");
-    push(out, format_args!("<rect {geometry} rx=\"5\" {style}/>{label}"));
+    write_pieces(out, [look(height).0], theme);
+    out.push_str(&label);
     height
 }
 

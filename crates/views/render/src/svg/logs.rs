@@ -1,16 +1,17 @@
 //! Renders logs below the stage, one row for each server. An entry shows its term as a number and a
-//! colour. Committed entries are solid, and the others dashed. Discarded ones are struck out.
+//! colour. Discarded ones are struck out.
 
 mod marks;
 
 use scene::geometry::{Point, Rect, to_f64};
-use scene::{Actor, LogCell, LogPanel, LogRow, Prominence, Scene, Shape, Spotlight, Subject, Tone};
+use scene::{Actor, LogCell, LogPanel, LogRow, Scene, Tone};
 
-use super::{TextStyle, Theme, push, write_box, write_circle, write_line, write_text};
+use super::{TextStyle, Theme, push, write_line, write_pieces, write_text};
+use crate::cast::{self, Colour, entry};
 use crate::layout::Anchor;
-use crate::log_columns::{Column, Columns, GAP, name_excess};
+use crate::log_columns::{Column, Columns, GAP, name_excess, prominence};
 use crate::measure::Face;
-use crate::shapes::{Outline, number, outline};
+use crate::shapes::number;
 use crate::table_alone;
 
 const HEADER_HEIGHT: f64 = 32.0;
@@ -51,7 +52,6 @@ pub(super) fn paint_table(
     let state_x = CELLS_X + name_excess(log, scene);
     let cells_x = state_x + state_width;
     let header_style = |anchor| TextStyle::new(Face::Note, anchor, theme.soft);
-    write_text(&mut out, at.offset(NAMES_X, 24.0), header_style(Anchor::Start), "Log");
     let columns = Columns::of(log, scene, None, width - cells_x - 10.0);
     let row_top =
         |index: usize| at.y + HEADER_HEIGHT + to_f64(index) * (cell_height(log) + ROW_GAP);
@@ -61,7 +61,11 @@ pub(super) fn paint_table(
         let baseline =
             Point::new(at.x + NAMES_X + SIGN_WIDTH, row_top(index) + cell_height(log) / 2.0 + 5.0);
         if let Some(actor) = scene.actor(row.actor) {
-            role_sign(&mut out, actor.shape, baseline.offset(6.0 - SIGN_WIDTH, -4.5), ink);
+            write_pieces(
+                &mut out,
+                cast::row_sign(actor, baseline.offset(7.0 - SIGN_WIDTH, -4.5)),
+                theme,
+            );
             if 0.0 < state_width {
                 state(&mut out, actor, Point::new(at.x + state_x, baseline.y), ink);
             }
@@ -80,8 +84,8 @@ pub(super) fn paint_table(
             match *column {
                 Column::Entries { panel, index } => {
                     let row = &panel.rows[number];
-                    slot(&mut out, panel, row, index, area, &scene.spotlight, theme);
-                    marks::on_cell(&mut on_top, scene, row, index, area, theme);
+                    slot(&mut out, scene, panel, row, index, area, theme);
+                    marks::on_cell(&mut on_top, scene, panel, row, index, area, theme);
                 }
                 Column::Fold { first, .. } if first <= row.length => {
                     let baseline = area.centre().offset(0.0, 2.0);
@@ -109,85 +113,33 @@ fn state(out: &mut String, actor: &Actor, baseline: Point, ink: &'static str) {
     }
 }
 
-/// The outline of a server, in small. That of a leader is filled.
-fn role_sign(out: &mut String, shape: Shape, centre: Point, ink: &str) {
-    let fill = if shape == Shape::Hexagon { ink } else { "none" };
-    let pen = format!("fill=\"{fill}\" stroke=\"{ink}\" stroke-width=\"1.4\"");
-    match outline(shape, centre, 4.6) {
-        Outline::Polygon(points) => push(out, format_args!("<polygon points=\"{points}\" {pen}/>")),
-        Outline::Circle | Outline::Box(_) => write_circle(out, centre, 4.6, &pen),
-    }
-}
-
 /// Paints what a log has at one index.
 fn slot(
     out: &mut String,
+    scene: &Scene,
     log: &LogPanel,
     row: &LogRow,
     index: u64,
     area: Rect,
-    spotlight: &Spotlight,
     theme: &Theme,
 ) {
-    let is_highlighted =
-        |name: String| spotlight.prominence(&Subject::Entry(name)) == Prominence::Highlighted;
-    let (current, discarded) = (row.cell(index), row.discarded_cell(index));
-    if let Some(cell) = current {
-        let prominence = spotlight.of_cell(row.actor, cell);
-        if cell.is_skipped {
-            struck_entry(out, log, cell, area, theme);
-        } else {
-            entry(out, log, cell, area, prominence, theme);
+    match (row.cell(index), row.discarded_cell(index)) {
+        (Some(cell), _) if !cell.is_skipped => {
+            let state = scene.entry_state(row.actor, cell);
+            let (piece, ink) =
+                entry::entry(area, state, Tone::Term(cell.term), prominence(scene, row, cell));
+            write_pieces(out, [piece], theme);
+            text(out, log, cell, area, theme.colour(ink));
         }
-        match prominence {
-            Prominence::Highlighted if cell.committed => super::spotlight::ring(out, area, theme),
-            Prominence::Highlighted => super::spotlight::dashed_ring(out, area, theme),
-            Prominence::Normal | Prominence::Receded => {}
+        (Some(lost), _) | (None, Some(lost)) => {
+            write_pieces(out, entry::lost(area), theme);
+            text(out, log, lost, area, theme.ink);
         }
-    } else if let Some(old) = discarded {
-        struck_entry(out, log, old, area, theme);
-        if is_highlighted(old.text.clone()) {
-            super::spotlight::ring(out, area, theme);
+        (None, None) if index <= row.compacted => {
+            write_pieces(out, [entry::empty(area).filled(Colour::Line)], theme);
         }
-    } else {
-        let fill = if index <= row.compacted { theme.shade } else { "none" };
-        write_box(out, area, 5.0, &format!("fill=\"{fill}\" stroke=\"{}\"", theme.shade));
-        if index <= row.compacted && is_highlighted(log.header(index)) {
-            super::spotlight::ring(out, area, theme);
-        }
+        (None, None) => write_pieces(out, [entry::empty(area)], theme),
     }
-}
-
-fn struck_entry(out: &mut String, log: &LogPanel, cell: &LogCell, area: Rect, theme: &Theme) {
-    let pen = format!("stroke=\"{}\" stroke-width=\"1.5\"", theme.bad);
-    write_box(out, area, 5.0, &format!("fill=\"none\" {pen}"));
-    text(out, log, cell, area, theme.ink);
-    let start = Point::new(area.x + 2.0, area.bottom() - 2.0);
-    write_line(out, start, start.offset(area.width - 4.0, 4.0 - area.height), &pen);
-}
-
-fn entry(
-    out: &mut String,
-    log: &LogPanel,
-    cell: &LogCell,
-    area: Rect,
-    prominence: Prominence,
-    theme: &Theme,
-) {
-    let theme = &theme.at(prominence);
-    let colour = theme.fill(Tone::Term(cell.term));
-    let (style, ink) = if cell.committed {
-        let style = format!("fill=\"{colour}\" stroke=\"{}\" stroke-width=\"1.2\"", theme.ink);
-        (style, theme.text_on(Tone::Term(cell.term)))
-    } else {
-        // A tint keeps the term visible, also under the ring of the spotlight.
-        let stands_out = prominence == Prominence::Highlighted || cell.text.is_empty();
-        let tint = if stands_out { 0.28 } else { 0.09 };
-        let dashed = super::style(colour, colour, 1.6, "4 3");
-        (format!("{dashed} fill-opacity=\"{tint}\""), theme.ink)
-    };
-    write_box(out, area, 5.0, &style);
-    text(out, log, cell, area, ink);
 }
 
 /// Writes the term of an entry, and below it the command.

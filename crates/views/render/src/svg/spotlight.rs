@@ -1,10 +1,9 @@
-//! The colours of the spotlight: halos behind the highlighted parts, and a pale theme that dims the
-//! rest.
+//! The colours of the spotlight: halos behind the highlighted parts, and soft text for the rest.
 
 use scene::geometry::Rect;
 use scene::{Prominence, Tone};
 
-use super::{Theme, style, write_box};
+use super::{Theme, write_box};
 use crate::spotlight::HALO_OPACITY;
 
 impl Theme {
@@ -13,9 +12,7 @@ impl Theme {
     pub const fn at(&self, prominence: Prominence) -> Self {
         match prominence {
             Prominence::Normal | Prominence::Highlighted => *self,
-            Prominence::Receded => {
-                Self { ink: self.soft, on_term: self.ink, terms: self.pale_terms, ..*self }
-            }
+            Prominence::Receded => Self { ink: self.soft, ..*self },
         }
     }
 
@@ -28,14 +25,4 @@ impl Theme {
 pub(super) fn halo(out: &mut String, (area, rounding): (Rect, f64), tone: Tone, theme: &Theme) {
     let style = format!("fill=\"{}\" fill-opacity=\"{HALO_OPACITY}\"", theme.halo(tone));
     write_box(out, area, rounding, &style);
-}
-
-/// The outline of a subject in a table, which has no room for a halo.
-pub(super) fn ring(out: &mut String, area: Rect, theme: &Theme) {
-    write_box(out, area.inflated(1.0), 6.0, &style("none", theme.ink, 2.5, "none"));
-}
-
-/// The same for a subject that is not committed, which must stay dashed.
-pub(super) fn dashed_ring(out: &mut String, area: Rect, theme: &Theme) {
-    write_box(out, area, 5.0, &style("none", theme.ink, 2.5, "6 4"));
 }

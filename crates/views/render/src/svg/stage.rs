@@ -5,23 +5,19 @@ use scene::geometry::Point;
 use scene::{Connection, LinkState, Prominence, Scene, Usage};
 
 use super::{TextStyle, Theme, messages, network, node, push, style, write_box, write_text};
-use crate::layout::{Anchor, Layout, Region, SetOutline, fault_sign};
+use crate::layout::{Anchor, Layout, SetOutline, fault_sign};
 use crate::measure::Face;
 use crate::spotlight::RECEDED_OPACITY;
 
 pub(super) fn paint(scene: &Scene, layout: &Layout, theme: &Theme) -> String {
     let mut out = format!("<g transform=\"{}\">\n", layout.camera().transform());
     network::partition(&mut out, &layout.partition, theme);
-    if let Some(region) = &layout.quorum {
-        shade(&mut out, region, theme.good);
-    }
     for set in &layout.sets {
         outline(&mut out, set, theme);
     }
     for title in &layout.titles {
         push(&mut out, format_args!("<g transform=\"{}\">", title.transform()));
-        let style =
-            TextStyle { weight: 650, ..TextStyle::new(Face::Note, Anchor::Middle, theme.soft) };
+        let style = TextStyle::new(Face::Role, Anchor::Middle, theme.soft);
         write_text(&mut out, Point::default(), style, &title.text);
         push(&mut out, format_args!("</g>"));
     }
@@ -50,18 +46,6 @@ pub(super) fn paint(scene: &Scene, layout: &Layout, theme: &Theme) -> String {
     out + "</g>\n"
 }
 
-fn shade(out: &mut String, region: &Region, colour: &str) {
-    push(out, format_args!("<g opacity=\"0.2\" fill=\"{colour}\">"));
-    for area in &region.areas {
-        write_box(out, *area, 14.0, "");
-    }
-    let style = style("none", colour, 14.0, "none");
-    for points in &region.channels {
-        push(out, format_args!("<polyline points=\"{points}\" {style}/>"));
-    }
-    push(out, format_args!("</g>"));
-}
-
 fn outline(out: &mut String, set: &SetOutline, theme: &Theme) {
     let colour = theme.stroke(set.tone);
     let style = style(colour, colour, 2.2, set.dashes);
@@ -87,8 +71,7 @@ fn link(out: &mut String, connection: Connection, layout: &Layout, theme: &Theme
         Some(LinkState::Slow) => (theme.warn, 1.4, "9 5"),
     };
     let attrs = match connection.usage.filter(|_| connection.fault.is_none()) {
-        None => style("none", colour, width, dashes),
-        Some(Usage::Control) => style("none", theme.edge, 1.0, "4 4"),
+        None | Some(Usage::Control) => style("none", colour, width, dashes),
         Some(Usage::Requests) => style("none", theme.good, 2.0, "none") + " opacity=\"0.4\"",
         Some(Usage::Failures) => style("none", theme.bad, 3.2, "none"),
     };

@@ -2,27 +2,27 @@
 
 use scene::{
     Actor, Delivery, Group, Lifecycle, Link, LinkState, LogPanel, Packet, PacketKind, Panel, Scene,
-    Shape, TimerArc, Tone, VoteMark,
+    Shape, Standing, TimerArc, Tone, VoteMark,
 };
 
 use super::{Theme, escape, paint, paint_screen, paint_with_logs};
 use crate::layout::arrange;
 use crate::text::tests::{log_cell, log_row};
 
-fn actor(id: u8, shape: Shape, lifecycle: Lifecycle) -> Actor {
-    let (client, due_us) = (shape == Shape::Card, 600 + 150 * u64::from(id));
-    let (role, caption) = match shape {
-        Shape::Hexagon => ("Leader", "commit 1 · heartbeat in 31 ms"),
-        Shape::Circle => ("Follower", "commit 1 · applied 1"),
-        Shape::Spiked => ("Byzantine backup", "equivocates"),
-        Shape::Diamond => ("Candidate", "commit 1 · applied 1"),
-        Shape::Card | Shape::Box => ("Client", "put x 7 waits 1.2 s"),
+fn actor(id: u8, standing: Standing, lifecycle: Lifecycle) -> Actor {
+    let (client, due_us) = (100 < id, 600 + 150 * u64::from(id));
+    let (role, caption) = match standing {
+        _ if client => ("Client", "put x 7 waits 1.2 s"),
+        Standing::Leader | Standing::Deposed => ("Leader", "commit 1 · heartbeat in 31 ms"),
+        Standing::Ordinary => ("Follower", "commit 1 · applied 1"),
+        Standing::Candidate => ("Candidate", "commit 1 · applied 1"),
     };
     Actor {
         id,
         name: if client { format!("c{}", id - 100) } else { format!("s{id}") },
         group: if client { Group::Client } else { Group::Server },
-        shape,
+        shape: if client { Shape::Client } else { Shape::Server },
+        standing,
         role: role.into(),
         mark: "t4".into(),
         tone: if client { Tone::Warning } else { Tone::Term(if id == 4 { 2 } else { 4 }) },
@@ -54,15 +54,16 @@ fn packet(ends: (u8, u8), at: u64, kind: PacketKind, delivery: Delivery) -> Pack
 /// `servers` allows.
 fn busy_scene(servers: u8, clients: u8) -> Scene {
     let server = |id| match id {
-        1 => actor(id, Shape::Hexagon, Lifecycle::Up),
-        3 => actor(id, Shape::Diamond, Lifecycle::Up),
-        5 => actor(id, Shape::Circle, Lifecycle::Crashed),
-        6 => actor(id, Shape::Circle, Lifecycle::Paused),
-        _ => actor(id, Shape::Circle, Lifecycle::Up),
+        1 => actor(id, Standing::Leader, Lifecycle::Up),
+        3 => actor(id, Standing::Candidate, Lifecycle::Up),
+        5 => actor(id, Standing::Ordinary, Lifecycle::Crashed),
+        6 => actor(id, Standing::Ordinary, Lifecycle::Paused),
+        _ => actor(id, Standing::Ordinary, Lifecycle::Up),
     };
-    let client_actors = (101..=100 + clients).map(|id| actor(id, Shape::Card, Lifecycle::Up));
+    let client_actors =
+        (101..=100 + clients).map(|id| actor(id, Standing::Ordinary, Lifecycle::Up));
     let mut actors: Vec<Actor> = (1..=servers).map(server).chain(client_actors).collect();
-    if let Some(candidate) = actors.iter_mut().find(|actor| actor.shape == Shape::Diamond) {
+    if let Some(candidate) = actors.iter_mut().find(|actor| actor.standing == Standing::Candidate) {
         let marks = [VoteMark::Granted, VoteMark::Refused, VoteMark::Pending];
         candidate.votes = (0..servers).map(|n| marks[usize::from(n % 3)]).collect();
     }
@@ -218,7 +219,7 @@ fn checker_rejects_malformed_xml() {
 fn term_colours_cycle() {
     let fill = |term| Theme::LIGHT.fill(Tone::Term(term));
     for (term, colour) in
-        [(0, "#ffffff"), (1, "#56B4E9"), (7, "#A78BFA"), (13, "#56B4E9"), (u64::MAX, "#009E73")]
+        [(0, "#ffffff"), (1, "#62B6EC"), (7, "#B49CFB"), (13, "#62B6EC"), (u64::MAX, "#36BF94")]
     {
         assert_eq!(fill(term), colour, "{term}");
     }
@@ -252,11 +253,12 @@ fn discarded_entry_is_struck_out() {
         super::logs::paint(&Scene::default(), log, scene::Point::default(), 900.0, &Theme::LIGHT)
     };
     let mut log = logs(3);
-    let lines = paint(&log).matches("<line ").count();
+    let strokes = |svg: &str| svg.matches("<line ").count() + svg.matches("<path ").count();
+    let before = strokes(&paint(&log));
     log.rows[0].discarded = vec![log_cell(3, 1, "y=9"), log_cell(4, 1, "z=9")];
     let svg = paint(&log);
     assert!(svg.contains(">y=9</text>") && svg.contains(">z=9</text>"));
-    assert_eq!(svg.matches("<line ").count(), lines + 2);
+    assert_eq!(strokes(&svg), before + 2);
 }
 
 #[test]

@@ -39,12 +39,12 @@ fn themes_match_the_style_sheet() {
             good,
             warn,
             bad,
+            bad_wash,
             on_term,
             terms,
             plain_halo,
             washes,
             term_lines: _,
-            pale_terms: _,
             scale: _,
         } = theme;
         let colours = [
@@ -60,6 +60,7 @@ fn themes_match_the_style_sheet() {
             ("--good", good),
             ("--warn", warn),
             ("--bad", bad),
+            ("--bad-wash", bad_wash),
             ("--on-tone", on_term),
             ("--halo", plain_halo),
         ];

@@ -72,7 +72,7 @@ impl TreeFixture {
             id,
             name: format!("c{number}"),
             group: Group::Client,
-            shape: Shape::Card,
+            shape: Shape::Client,
             role: "Client".into(),
             tone,
             ..Actor::default()

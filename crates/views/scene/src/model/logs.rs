@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::ActorId;
+use super::{ActorId, Scene};
 
 /// Logs side by side, one row for each node.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -156,7 +156,7 @@ pub struct LogCell {
     pub name: String,
     /// A summary of the content: `x=7`, `no-op`.
     pub text: String,
-    /// Whether the node knows that the entry is committed. Uncommitted entries are dashed.
+    /// Whether the node knows that the entry is committed.
     pub committed: bool,
     /// Whether the state machine has left it out, as a duplicate. It is drawn struck out.
     #[serde(skip)]
@@ -172,5 +172,33 @@ impl LogCell {
     /// Whether two logs have the same entry. In Multi-Paxos its ballots can differ once it is chosen.
     fn agrees(&self, other: &Self) -> bool {
         self.text == other.text && (self.term == other.term || (self.committed && other.committed))
+    }
+}
+
+/// How an entry is drawn: filled once it is committed, and dashed until its node knows that.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum EntryState {
+    /// Part of a question, with nothing but its term.
+    Given,
+    /// Not committed.
+    Stored,
+    /// Committed, which its node does not know.
+    Unaware,
+    /// Known to be committed.
+    Committed,
+}
+
+impl Scene {
+    /// The state of an entry in the log of this node.
+    pub fn entry_state(&self, actor: ActorId, cell: &LogCell) -> EntryState {
+        if cell.committed {
+            EntryState::Committed
+        } else if self.unknown_commits.contains(&(actor, cell.index)) {
+            EntryState::Unaware
+        } else if cell.text.is_empty() {
+            EntryState::Given
+        } else {
+            EntryState::Stored
+        }
     }
 }

@@ -1,6 +1,7 @@
 //! The labels of arrows. A broadcast has one, and so do equal replies. If they would still crowd
 //! the arrows, only the latest kinds of messages are labelled, each once, and none that recedes.
 
+use render::cast::{Colour, MessageLook, Text};
 use render::layout::Anchor;
 use render::measure::{Face, width};
 use scene::{Order, Point, Prominence, Rect, Tone};
@@ -8,7 +9,7 @@ use scene::{Order, Point, Prominence, Rect, Tone};
 use super::Painter;
 use super::arrows::PlacedArrow;
 use super::phases::Phase;
-use crate::drawing::{Item, Pen};
+use crate::drawing::Item;
 
 const FACE: Face = Face::Tag;
 const HEIGHT: f64 = 18.0;
@@ -180,13 +181,17 @@ impl Painter<'_> {
     }
 
     fn pill(&mut self, broadcast: &Broadcast<'_>, area: Rect) {
-        let theme = self.theme.at(self.label_prominence(broadcast));
-        let edge = Pen::new(theme.stroke(Self::arrow_tone(broadcast.copies[0].arrow)), 1.5);
-        let edge = Some(if broadcast.is_lost() { edge.dashed() } else { edge });
-        let fill = Pen::fill(self.theme.panel, 1.0);
-        self.labels.push(Item::Box { area, radius: HEIGHT / 2.0, fill, edge });
-        let (at, colour) = (area.centre().offset(0.0, FACE.size() * 0.35), theme.ink);
-        let text = broadcast.text.clone();
-        self.labels.push(Item::Text { at, anchor: Anchor::Middle, face: FACE, colour, text });
+        let arrow = broadcast.copies[0].arrow;
+        let look = MessageLook {
+            colour: Colour::of(Self::arrow_tone(arrow)).unwrap_or(Colour::Soft),
+            kind: arrow.message.view.kind,
+            is_moving: true,
+            is_receded: broadcast.is_lost()
+                || self.label_prominence(broadcast) == Prominence::Receded,
+        };
+        let (content, size) = (broadcast.text.clone(), FACE.size());
+        let at = area.centre().offset(0.0, size * 0.35);
+        let text = Text { content, at, anchor: Anchor::Middle, face: FACE, size };
+        self.labels.extend(look.pill(area, text).iter().flat_map(|it| Item::of(it, self.theme)));
     }
 }

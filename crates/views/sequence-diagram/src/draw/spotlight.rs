@@ -44,12 +44,22 @@ impl Painter<'_> {
         for node in self.lanes.clone() {
             let half = NAME_HALO.offset((self.area.x - super::LEFT) / 2.0, 0.0);
             let area = Rect::around(Point::new(self.area.x / 2.0, self.y(node)), half);
+            // It shows around the shape at the head of the lane.
+            let (drawn, corner) = match self.lane_head(node) {
+                Some((_, centre)) => (Rect::square(centre, NAME_HALO.x), NAME_HALO.x),
+                None => (area, 8.0),
+            };
             if self.view.spotlight.of_actor(node) == Prominence::Highlighted {
-                self.block(area, 8.0, Pen::fill(self.theme.halo(Tone::Plain), HALO_OPACITY), None);
+                self.block(
+                    drawn,
+                    corner,
+                    Pen::fill(self.theme.halo(Tone::Plain), HALO_OPACITY),
+                    None,
+                );
             }
             if self.view.selected_node == Some(node) {
                 let frame = Pen::new(self.theme.ink, 2.0);
-                self.block(area, 8.0, Pen::fill(self.theme.paper, 0.0), Some(frame));
+                self.block(drawn, corner, Pen::fill(self.theme.paper, 0.0), Some(frame));
             }
             self.drawing.subject_areas.push((Subject::Actor(node), area));
         }

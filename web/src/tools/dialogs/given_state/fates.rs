@@ -76,7 +76,7 @@ fn cell(
     let GivenEntry { index, term, fate, .. } = *entry;
     let id = Some((index, term));
     let is_selected = id == selected;
-    let class = classes!("cell", "is-open", term_class(term), is_selected.then_some("is-subject"));
+    let class = classes!("cell", "is-given", term_class(term), is_selected.then_some("is-subject"));
     html! {
         <span>
             <span class="log-slot is-narrow">

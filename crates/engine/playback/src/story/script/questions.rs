@@ -91,7 +91,7 @@ impl<'a> ScriptProgress<'a> {
 
     /// The question or task whose answer the picture must not give away: the one at the playhead,
     /// the task that is being solved, or the one that the script is playing towards.
-    pub(super) fn open_question(self) -> Option<&'a Action> {
+    pub(crate) fn open_question(self) -> Option<&'a Action> {
         let script = &self.saved.script;
         let index = match (self.task(), self.scripted_stop_here()) {
             (Some(task), _) => (task.state == TaskState::Open).then_some(task.action),

@@ -81,12 +81,14 @@ pub(super) fn role(noun: &str, scene: &Scene) -> Vec<Subject> {
     };
     let described = nodes(&|actor| {
         let mut tiers = scene.tiers.iter().filter(|tier| tier.actors.contains(&actor.id));
-        let mut legend = scene.roles.iter().filter(|(shape, _)| *shape == actor.shape);
+        let mut legend = scene.roles.iter().filter(|(it, _)| *it == actor.standing.believed());
         let role = actor.role_noun.as_ref().unwrap_or(&actor.role);
         // A role is capitalised, unlike an activity such as `idle`.
         role.starts_with(char::is_uppercase) && is_noun(role)
             || tiers.any(|tier| is_noun(tier.title))
-            || actor.group == Group::Server && legend.any(|(_, name)| is_noun(name))
+            || actor.shape == scene::Shape::Server
+                && !actor.is_byzantine
+                && legend.any(|(_, name)| is_noun(name))
     });
     match singular(&noun) {
         "client" => nodes(&|actor| actor.group == Group::Client),
@@ -99,7 +101,7 @@ pub(super) fn role(noun: &str, scene: &Scene) -> Vec<Subject> {
     }
 }
 
-/// The boxes whose main line begins with this noun: the servers that store `lock = c1`.
+/// The nodes whose headline begins with this noun: the servers that store `lock = c1`.
 pub(super) fn holders(noun: &str, scene: &Scene) -> Vec<Subject> {
     let holds = |actor: &&Actor| words(&actor.headline).first().is_some_and(|it| it.text == noun);
     shown(scene).filter(holds).map(|actor| Subject::Actor(actor.id)).collect()

@@ -8,7 +8,7 @@ use etcd::{
 };
 use mvcc::Bytes;
 use protocol::NodeId;
-use scene::{StateLine, Tone, Usage};
+use scene::{Standing, StateLine, Tone, Usage};
 use sim::World;
 use system_api::Cluster;
 use view_model::NodeView;
@@ -207,7 +207,14 @@ pub(super) fn view(world: &World<Cluster>, observed: &Observations, id: NodeId) 
     let state: Vec<_> = lines.into_iter().flatten().collect();
     let caption = state.iter().map(|line| &line.text).collect();
     let used_links = member.map(|member| (member.0, Usage::Control)).into_iter().collect();
-    NodeView { caption, state, used_links, alert: alert(world, id), ..NodeView::plain(role) }
+    let (standing, alert) = (standing(world, id), alert(world, id));
+    NodeView { standing, caption, state, used_links, alert, ..NodeView::plain(role) }
+}
+
+/// That of a client which believes that it leads or holds a lock.
+fn standing(world: &World<Cluster>, id: NodeId) -> Option<Standing> {
+    let holder = world.app(id)?.contender().filter(|it| it.phase().is_holder())?;
+    Some(if has_lost_key(world, holder) { Standing::Deposed } else { Standing::Leader })
 }
 
 /// An alert for a holder if other clients also believe that they hold the same lock or election.

@@ -1,13 +1,13 @@
 //! How a client is drawn: its role in a recipe, its last result, its watch and its session.
 
 use protocol::NodeId;
-use scene::{StateLine, Tone, clip};
+use scene::{Standing, StateLine, Tone, clip};
 use sim::World;
 use system_api::Cluster;
 use view_model::NodeView;
 use zookeeper::{
-    Client, ContenderState, Link, LockKind, Op, Participation, RecipeState, Response, SessionId,
-    SessionState,
+    Client, ContenderState, Lifetime, Link, LockKind, Op, Participation, RecipeState, Response,
+    Server, SessionId, SessionState,
 };
 
 use crate::observed_state::{ConsoleLine, ObservedState};
@@ -36,11 +36,26 @@ pub(super) fn running(
     let reply = is_connected.then(|| format::last_reply(observed, node)).flatten();
     NodeView {
         tone: Some(tone),
-        headline: client.recipe().map_or("", |_| role).to_owned(),
+        standing: standing(world, client),
         state: activity.into_iter().chain([last]).collect(),
         caption: reply.unwrap_or(connection).into(),
         ..NodeView::plain(role)
     }
+}
+
+/// That of a client which believes that it leads or holds a lock. It is wrong once the leading
+/// server no longer has its znode.
+fn standing(world: &World<Cluster>, client: &Client) -> Option<Standing> {
+    let RecipeState::Contender(contender) = &client.recipe()?.state else { return None };
+    if contender.state != ContenderState::Holding {
+        return None;
+    }
+    let session = client.session().map(|session| session.id);
+    let is_lost = |(_, leader): (NodeId, &Server)| {
+        let znode = contender.own_path.as_ref().and_then(|path| leader.tree().get(path));
+        znode.is_none_or(|znode| session.map(Lifetime::Ephemeral) != Some(znode.lifetime))
+    };
+    Some(if leader(world).is_some_and(is_lost) { Standing::Deposed } else { Standing::Leader })
 }
 
 /// A crashed client shows how long its session outlives it.

@@ -25,14 +25,13 @@ fn scene(clients: u8, registries: u8, members: u8) -> Scene {
         })
     };
     let registry = Actor {
-        shape: Shape::Box,
         entries: (1..=members).map(entry).collect(),
         state: vec![StateLine::plain("24 s old")],
         ..Actor::default()
     };
     let used_links = vec![(clients, Usage::Control), (clients + registries, Usage::Failures)];
     let client =
-        Actor { shape: Shape::Circle, group: Group::Client, used_links, ..registry.clone() };
+        Actor { shape: Shape::Client, group: Group::Client, used_links, ..registry.clone() };
     let member = Actor { role: "orders".into(), ..Actor::default() };
     let (mut scene, mut ids) = (Scene::default(), 0..u8::MAX);
     for (title, role, count, template) in [

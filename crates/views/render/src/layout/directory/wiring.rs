@@ -1,14 +1,19 @@
 //! Routes the links of a directory through the free area below its row and between its columns.
+//!
+//! Requests go straight across. The links to a registry share a trunk beside each column, so that they
+//! cross no request but at its start.
 
-use scene::geometry::{Point, Rect, clamp};
+use scene::geometry::{Point, Rect, to_f64};
 
 use super::LANE;
+use crate::layout::Route;
 use crate::layout::cell::Cell;
-use crate::layout::route::{Routes, bend, curve};
-use crate::layout::{Body, Route};
+use crate::layout::route::{Routes, bend, curve, rounded};
 
 /// The distance that links keep from the boxes that they pass.
 const CLEARANCE: f64 = 8.0;
+/// The distance between the trunks of two registries.
+const TRUNK_PITCH: f64 = 4.0;
 /// The minimum gap between two boxes in which a message is visible.
 const DIRECT_MIN: f64 = 36.0;
 
@@ -20,7 +25,6 @@ pub(super) fn extent(row: &[Cell]) -> Rect {
 /// Routes between the tiers, and within the row.
 pub(super) fn routes(left: &[Cell], row: &[Cell], right: &[Cell]) -> Routes {
     let area = extent(row);
-    let span = (left[0].frame.right() + 3.0 * CLEARANCE, right[0].frame.x - 3.0 * CLEARANCE);
     let mut routes = Routes::new();
     let mut add = |from: &Cell, to: &Cell, points: Vec<Point>| {
         let route = Route::new(points);
@@ -33,8 +37,10 @@ pub(super) fn routes(left: &[Cell], row: &[Cell], right: &[Cell]) -> Routes {
         }
         for (column, inwards) in [(left, 1.0), (right, -1.0)] {
             for cell in column {
-                let end = End::new(cell, inwards, area);
-                add(registry, cell, from_row(registry.frame, span, &end));
+                // The trunks of the registries lie side by side, and do not cross each other.
+                let rank = if 0.0 < inwards { index } else { row.len() - 1 - index };
+                let shift = TRUNK_PITCH * to_f64(rank) / to_f64(row.len().div_ceil(3));
+                add(registry, cell, from_row(registry.frame, cell, inwards, shift));
             }
         }
     }
@@ -52,22 +58,17 @@ struct End {
     port: Point,
     /// Where the link passes below the row: the port itself, unless the node is beside the row.
     via: Point,
-    /// 1 in the left column, -1 in the right one.
-    inwards: f64,
 }
 
 impl End {
+    /// `inwards` is 1 in the left column, and -1 in the right one.
     fn new(cell: &Cell, inwards: f64, row: Rect) -> Self {
-        let half = match cell.body {
-            Body::Node { radius } => radius,
-            Body::Card(card) => card.width / 2.0,
-        };
-        let port = cell.centre.offset(inwards * half, 0.0);
+        let port = cell.centre.offset(inwards * cell.radius, 0.0);
         let below = row.bottom() + LANE;
         let corner = row.centre().x - inwards * (row.width / 2.0 + CLEARANCE);
         // These points keep the order of their nodes, so that links fan out.
         let via = Point::new(corner, below - (below - port.y) * 0.1);
-        Self { port, via: if port.y < below { via } else { port }, inwards }
+        Self { port, via: if port.y < below { via } else { port } }
     }
 
     /// The path from `via` to the port.
@@ -88,19 +89,14 @@ fn between_peers(from: Rect, to: Rect) -> Vec<Point> {
     curve([start, start.offset(0.0, depth), end.offset(0.0, depth), end]).collect()
 }
 
-/// A path down from a box into the span between the columns, and then outwards.
-fn from_row(registry: Rect, span: (f64, f64), end: &End) -> Vec<Point> {
-    let x = clamp(registry.centre().x - end.inwards * registry.width * 0.2, span.0, span.1);
-    let start = Point::new(clamp(x, registry.x + 12.0, registry.right() - 12.0), registry.bottom());
-    let (mut points, mut at) = (Vec::new(), start);
-    if 0.5 < (start.x - x).abs() {
-        at = Point::new(x, start.y + LANE);
-        points.extend(curve([start, start.offset(0.0, LANE), at.offset(0.0, -LANE), at]));
-    }
-    let corner = Point::new(at.x, end.via.y);
-    points.extend(curve([at, at.lerp(corner, 0.6), end.via.lerp(corner, 0.6), end.via]));
-    points.extend(end.approach());
-    points
+/// A path from a registry along the lane below the row, and along a trunk to a node of a column.
+fn from_row(registry: Rect, cell: &Cell, inwards: f64, shift: f64) -> Vec<Point> {
+    let port = cell.centre.offset(inwards * cell.radius, 0.0);
+    let trunk = cell.frame.centre().x + inwards * (cell.frame.width / 2.0 + CLEARANCE + shift);
+    let start = registry.centre().x - inwards * registry.width * 0.2;
+    let lane = registry.bottom() + CLEARANCE + shift;
+    let corners = [(start, registry.bottom()), (start, lane), (trunk, lane), (trunk, port.y)];
+    rounded(corners.into_iter().map(|(x, y)| Point::new(x, y)).chain([port]).collect())
 }
 
 /// A path between the columns, which is straight unless the row obstructs it.

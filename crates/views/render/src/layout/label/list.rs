@@ -14,11 +14,12 @@ const NAME_WIDTH: f64 = 26.0;
 /// The width of a status beside a bar.
 const STATUS_WIDTH: f64 = 56.0;
 /// The width of a column: the minimum, the minimum for both status and bar, and the maximum.
-const COLUMN: (f64, f64, f64) = (72.0, 124.0, 220.0);
+const COLUMN: (f64, f64, f64) = (72.0, 124.0, 190.0);
 /// The distance between two columns.
 const GAP: f64 = 6.0;
-/// The preferred and the absolute maximum of lines in a table.
-const LINES: (usize, usize) = (4, 6);
+/// The maximum numbers of columns and of lines in a table. A low one leaves more room for the links.
+const COLUMNS_MAX: usize = 3;
+const LINES_MAX: usize = 6;
 
 /// The positioned gauge of an entry.
 #[derive(Clone, Debug, PartialEq)]
@@ -53,7 +54,7 @@ pub(in crate::layout) fn names_width(slots: usize) -> f64 {
 
 /// The number of columns of a table of this width.
 pub(super) fn columns(slots: usize, width: f64) -> usize {
-    count_that_fits(COLUMN.1, width, slots.div_ceil(LINES.0)).max(slots.div_ceil(LINES.1))
+    count_that_fits(COLUMN.1, width, slots.min(COLUMNS_MAX)).max(slots.div_ceil(LINES_MAX))
 }
 
 /// The size of a table within this width, if it fits. `line` is the height of a line.

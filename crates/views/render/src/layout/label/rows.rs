@@ -1,11 +1,15 @@
-//! The content of a label from top to bottom: name, role, list, state, tally, gauge and alert.
+//! The content of a label from top to bottom: name, role, thing, list, state, tally, gauge and
+//! alert. A label says what is unusual, and stresses what a caption says of its node.
 
 use scene::geometry::to_f64;
-use scene::{Actor, DirectoryEntry, Gauge, Group, Lifecycle, Scene, Shape, StateLine, Tally, Tone};
+use scene::{
+    Actor, DirectoryEntry, Gauge, Group, Lifecycle, Prominence, Scene, Standing, StateLine,
+    Subject, Tally, Tone,
+};
 
 use super::{Emphasis, list, pips_width, width_min};
 use crate::layout::cell::Cell;
-use crate::layout::{Body, name};
+use crate::layout::{is_small, name};
 use crate::measure::{self, Face};
 use crate::shapes::SIZE_MIN;
 
@@ -13,6 +17,10 @@ use crate::shapes::SIZE_MIN;
 const LINES_MAX: usize = 3;
 /// The least height of a role on a chip, which a name leaves below itself.
 const ROLE_HEIGHT: f64 = 17.0;
+/// More subjects than this are a group, and none of them is the point by itself.
+const SINGLE_SUBJECTS_MAX: usize = 3;
+/// The roles that say no more than a body without a crown does.
+const OBVIOUS_ROLES: [&str; 4] = ["Server", "Client", "Storage", "Follower"];
 
 pub(super) struct Row {
     pub(super) content: Content,
@@ -46,7 +54,7 @@ pub(super) enum Rank {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Density {
     Full,
-    /// Uses a one-line gauge, and omits a role that the tier's title already states.
+    /// Uses a one-line gauge, and omits a role that a crown or a badge shows.
     Compact,
     /// Like `Compact`, but truncates a name and a role instead of wrapping them.
     Minimal,
@@ -56,10 +64,11 @@ impl Content {
     /// The height at a tightness from 0, the full line spacing, to 1, the smallest.
     pub(super) fn height(&self, tightness: f64) -> f64 {
         let (full, tight) = match self {
-            Self::Text(_, Face::Headline, _) => (21.0, 17.0),
-            Self::Text(_, _, emphasis) if emphasis.is_chip() => (19.0, 17.0),
+            Self::Text(_, _, Emphasis::Card(..)) => (28.0, 21.0),
+            Self::Text(_, Face::Headline, _) => (23.0, 17.0),
+            Self::Text(_, _, emphasis) if emphasis.is_chip() => (20.0, 17.0),
             Self::Text(_, Face::Note, _) | Self::InlineGauge(_) => (16.0, 15.0),
-            Self::Text(..) | Self::Tally(_) => (19.0, 15.0),
+            Self::Text(..) | Self::Tally(_) => (18.0, 15.0),
             Self::Entries(_) | Self::Names(_) => (list::LINE_HEIGHT, list::LINE_HEIGHT_MIN),
             Self::Gauge(_) => (28.0, 28.0),
         };
@@ -76,15 +85,24 @@ pub(super) fn build(
     density: Density,
 ) -> Vec<Row> {
     let role_lines_max = if density == Density::Minimal { 1 } else { LINES_MAX };
-    let mut rows = Rows { all: Vec::with_capacity(4), width: cell.text.width, role_lines_max };
-    if names.is_label_of(actor, cell.body) {
+    let spotlight = &scene.spotlight;
+    let named = spotlight.facts.iter().filter(|(id, _)| *id == actor.id && spotlight.is_written);
+    let is_subject = spotlight.of_actor(actor.id) == Prominence::Highlighted;
+    let subjects = spotlight.subjects.iter().filter(|it| matches!(it, Subject::Actor(_)));
+    let is_group = SINGLE_SUBJECTS_MAX < subjects.count();
+    let mut rows = Rows {
+        all: Vec::with_capacity(4),
+        width: cell.text.width,
+        role_lines_max,
+        named: named.map(|(_, text)| text.as_str()).collect(),
+        is_point: is_subject && spotlight.is_written && !is_group && !actor.lifecycle.is_down(),
+        plain: if is_subject { Emphasis::Normal } else { Emphasis::Muted(Tone::Plain) },
+    };
+    if names.is_label_of(actor) {
         rows.name(actor, cell, density);
     }
-    match cell.body {
-        Body::Node { .. } => rows.role(scene, actor, cell, density),
-        Body::Card(_) if scene.is_directory() || is_round(actor) => rows.title(scene, actor),
-        Body::Card(_) => rows.heading(scene, actor, density),
-    }
+    rows.role(scene, actor, cell, density);
+    rows.thing(actor);
     rows.list(actor);
     if let Some(gauge) = actor.gauge {
         let content = if density == Density::Full { Content::Gauge } else { Content::InlineGauge };
@@ -97,20 +115,26 @@ pub(super) fn build(
     actor.tally.into_iter().for_each(|tally| rows.tally(tally));
     if !actor.alert.is_empty() {
         let with_cross = format!("✕ {}", actor.alert);
-        let fits = rows.fits(&with_cross, Face::Role, Emphasis::Alert);
+        let fits = rows.fits(&with_cross, Face::Headline, Emphasis::Alert);
         let text = if fits { &with_cross } else { &actor.alert };
-        rows.text(text, Face::Role, Emphasis::Alert, Rank::Alert);
+        rows.text(text, Face::Headline, Emphasis::Alert, Rank::Alert);
     }
     rows.all
 }
 
-struct Rows {
+struct Rows<'a> {
     all: Vec<Row>,
     width: f64,
     role_lines_max: usize,
+    /// The texts that the caption names.
+    named: Vec<&'a str>,
+    /// Whether the caption is about this node. If it names none of its lines, it is about them all.
+    is_point: bool,
+    /// The emphasis of an ordinary line.
+    plain: Emphasis,
 }
 
-impl Rows {
+impl Rows<'_> {
     /// Adds the display name, as large as it fits.
     fn name(&mut self, actor: &Actor, cell: &Cell, density: Density) {
         let height = cell.text.height - ROLE_HEIGHT;
@@ -124,78 +148,59 @@ impl Rows {
         self.all.push(Row { content, rank: Rank::Name });
     }
 
-    /// Adds the first line beside a node: its role, and its fault if it has one.
+    /// Adds the first line beside a node: its fault, or a role that is not the usual one.
     fn role(&mut self, scene: &Scene, actor: &Actor, cell: &Cell, density: Density) {
-        let role = actor.role.as_str();
-        let emphasis = match actor.lifecycle {
-            Lifecycle::Crashed | Lifecycle::Wiped => Emphasis::Muted(Tone::Plain),
-            Lifecycle::Up | Lifecycle::Paused if actor.shape == Shape::Spiked => {
-                Emphasis::Filled(Tone::Bad)
-            }
-            Lifecycle::Up | Lifecycle::Paused if actor.is_leader => Emphasis::Leader,
-            Lifecycle::Up | Lifecycle::Paused => Emphasis::Normal,
-        };
         let fault = fault(scene, actor);
         // What has no room in the body comes here.
         let has_value = !actor.value.is_empty();
         let name = if has_value { id(actor) } else { "" };
-        let lacks_mark = (has_value || cell.body.is_small()) && !actor.lifecycle.is_down();
-        let mark = if lacks_mark { &*actor.mark } else { "" };
-        let is_plain = emphasis == Emphasis::Normal && joined([name, fault, mark]).is_empty();
-        let is_stated =
-            (density != Density::Full || scene.is_directory()) && is_in_title(scene, role);
-        // Alice's card says that she is a client.
-        let is_obvious = actor.is_named() && role == "Client";
-        if is_plain && (is_stated || is_obvious) {
-            return;
+        if actor.lifecycle.is_down() {
+            let text = joined([name, fault]);
+            return self.text(&text, Face::Role, Emphasis::Muted(Tone::Bad), Rank::Role);
         }
-        let mut text =
-            if actor.lifecycle.is_down() { fault.to_owned() } else { joined([name, role, fault]) };
+        // A caption on what an acceptor accepts shares a word with the role, but is not about it.
+        let is_only_named = self.named == [&*actor.role];
+        let role = if is_only_named || is_news(scene, actor, density) { &actor.role } else { "" };
+        let is_stressed = self.named.contains(&role);
+        let is_special = actor.standing != Standing::Ordinary
+            || matches!(actor.tone, Tone::Warning | Tone::Bad)
+            || !joined([name, fault]).is_empty();
+        let (face, emphasis) = match actor.standing {
+            _ if actor.is_byzantine => (Face::Role, Emphasis::Filled(Tone::Bad)),
+            Standing::Deposed => (Face::Role, Emphasis::Muted(Tone::Bad)),
+            _ if is_special => (Face::Role, Emphasis::Normal),
+            Standing::Ordinary | Standing::Candidate | Standing::Leader => (Face::Text, self.plain),
+        };
+        let face = if is_stressed { Face::Headline } else { face };
+        let mut text = joined([name, role, fault]);
         // Without a second line the role comes first: a region or a badge shows the fault too.
         // Of a role that is still too long, the first word says most: `Byzantine`.
         let first_word = role.split(' ').next().unwrap_or(role);
         for shorter in [role, first_word] {
-            let is_too_long = self.role_lines_max == 1 && !self.fits(&text, Face::Text, emphasis);
-            if is_too_long && !actor.lifecycle.is_down() {
+            if self.role_lines_max == 1 && !self.fits(&text, Face::Text, emphasis) {
                 text = joined([name, shorter]);
             }
         }
-        // The sides of a partition use the word for what is possible now, not for a past choice.
-        let names_quorum = actor.in_quorum && scene.partition.sides.is_empty();
-        let longer = joined([&text, mark, if names_quorum { "quorum" } else { "" }]);
-        let fits = self.fits(&longer, Face::Role, emphasis);
-        self.text(if fits { &longer } else { &text }, Face::Role, emphasis, Rank::Role);
-    }
-
-    /// Adds the first lines of a box or a card: its name, role and headline.
-    fn heading(&mut self, scene: &Scene, actor: &Actor, density: Density) {
-        let (name, Actor { role, headline, .. }) = (id(actor), actor);
-        let (fault, muted) = (fault(scene, actor), Emphasis::Muted(Tone::Plain));
-        if actor.lifecycle.is_down() {
-            self.text(&joined([name, fault]), Face::Role, muted, Rank::Role);
-        } else if headline.is_empty() || actor.group == Group::Client {
-            let text = joined([format!("{role} {name}").trim_end(), fault]);
-            self.text(&text, Face::Role, Emphasis::Normal, Rank::Role);
-        } else {
-            let emphasis = if actor.is_leader { Emphasis::Leader } else { muted };
-            self.text(&joined([name, role, fault]), Face::Note, emphasis, Rank::Role);
-            let face = if density == Density::Full { Face::Headline } else { Face::Role };
-            self.text(headline, face, Emphasis::Normal, Rank::Role);
+        let lacks_mark = has_value || is_small(cell.radius);
+        if let Some(mark) = actor.long_mark(scene.epoch_name).filter(|_| lacks_mark) {
+            let longer = [&mark, &actor.mark].map(|mark| joined([&text, mark]));
+            text = longer.into_iter().find(|it| self.fits(it, face, emphasis)).unwrap_or(text);
+        }
+        // What a node keeps matters more than its ordinary role.
+        let rank = if actor.thing.is_some() && !is_special { Rank::State } else { Rank::Role };
+        if !text.is_empty() {
+            self.text(&text, face, emphasis, rank);
         }
     }
 
-    /// Adds the heading of a node that is drawn as a card: its name, then its fault or else its role.
-    fn title(&mut self, scene: &Scene, actor: &Actor) {
-        let role = if is_in_title(scene, &actor.role) { "" } else { &actor.role };
-        let detail = Some(fault(scene, actor)).filter(|fault| !fault.is_empty()).unwrap_or(role);
-        let emphasis = match actor.lifecycle {
-            Lifecycle::Crashed | Lifecycle::Wiped => Emphasis::Muted(Tone::Plain),
-            Lifecycle::Up | Lifecycle::Paused if actor.is_leader => Emphasis::Leader,
-            Lifecycle::Up | Lifecycle::Paused => Emphasis::Normal,
-        };
-        let text = joined([id(actor), detail]);
-        let is_too_long = self.role_lines_max == 1 && !self.fits(&text, Face::Text, emphasis);
-        self.text(if is_too_long { id(actor) } else { &text }, Face::Role, emphasis, Rank::Role);
+    /// Adds the card of the thing that a node keeps, or as much of it as has room.
+    fn thing(&mut self, actor: &Actor) {
+        let Some(thing) = actor.thing.filter(|_| !actor.headline.is_empty()) else { return };
+        let mut forms =
+            [Emphasis::Card(thing, actor.tone), Emphasis::Outlined(actor.tone)].into_iter();
+        let fitting = forms.find(|form| self.fits(&actor.headline, Face::Role, *form));
+        let emphasis = fitting.unwrap_or(Emphasis::Normal);
+        self.fact(&actor.headline, Face::Headline, emphasis, Rank::Role);
     }
 
     /// Adds a server's table, in which every entry has a fixed slot, or a client's list of names.
@@ -215,30 +220,49 @@ impl Rows {
         }
     }
 
+    /// Adds a line of state. One that the picture implies is spelt out only if the caption names it.
     fn state(&mut self, line: &StateLine) {
+        if line.is_implied && !self.named.contains(&&*line.text) {
+            return;
+        }
         let (emphasis, rank) = match (line.is_strong, line.tone) {
             (true, tone) => (Emphasis::Filled(tone), Rank::Chip),
-            (false, Tone::Plain) => (Emphasis::Normal, Rank::State),
+            (false, Tone::Plain) => (self.plain, Rank::State),
             (false, tone) => (Emphasis::Outlined(tone), Rank::State),
         };
-        self.text(&line.text, Face::Text, emphasis, rank);
+        let face = if line.is_strong { Face::Role } else { Face::Text };
+        self.fact(&line.text, face, emphasis, rank);
     }
 
     /// Adds the first two parts of the caption, for a node without state lines.
     fn caption(&mut self, actor: &Actor) {
         let tone = if actor.group == Group::Client { actor.tone } else { Tone::Plain };
         for part in actor.caption.iter().take(2) {
-            self.text(part, Face::Text, Emphasis::Muted(tone), Rank::Note);
+            let emphasis = if tone == Tone::Plain { self.plain } else { Emphasis::Muted(tone) };
+            self.fact(part, Face::Text, emphasis, Rank::Note);
         }
     }
 
     /// Adds a tally, without its pips if they do not fit.
     fn tally(&mut self, tally: Tally) {
-        let text = tally.describe();
-        if pips_width(tally) + width_min(&text, Face::Text) <= self.width {
+        if pips_width(tally) + width_min(&tally.brief(), Face::Role) <= self.width {
             self.all.push(Row { content: Content::Tally(tally), rank: Rank::Tally });
         } else {
-            self.text(&text, Face::Text, Emphasis::Normal, Rank::Tally);
+            self.text(&tally.describe(), Face::Text, Emphasis::Normal, Rank::Tally);
+        }
+    }
+
+    /// Adds a text, which is bold and one size larger if it is wrong or the caption is about it.
+    fn fact(&mut self, text: &str, face: Face, emphasis: Emphasis, rank: Rank) {
+        let is_named = self.named.contains(&text);
+        let is_wrong = emphasis == Emphasis::Filled(Tone::Bad);
+        let is_meant = self.is_point && self.named.is_empty();
+        if is_named || is_wrong {
+            let can_mark = !emphasis.is_chip() && self.fits(text, Face::Headline, Emphasis::Marked);
+            let emphasis = if can_mark { Emphasis::Marked } else { emphasis };
+            self.text(text, Face::Headline, emphasis, rank.min(Rank::Chip));
+        } else {
+            self.text(text, if is_meant { Face::Headline } else { face }, emphasis, rank);
         }
     }
 
@@ -267,12 +291,16 @@ fn id(actor: &Actor) -> &str {
     if actor.is_named() { "" } else { &actor.name }
 }
 
-const fn is_round(actor: &Actor) -> bool {
-    !matches!(actor.shape, Shape::Box | Shape::Card)
-}
-
-fn is_in_title(scene: &Scene, role: &str) -> bool {
-    scene.tiers.iter().any(|tier| tier.role == role)
+/// Whether the role says more than the shape and the title of the tier do. Where room is short, so
+/// do a crown and a badge.
+fn is_news(scene: &Scene, actor: &Actor, density: Density) -> bool {
+    let role = actor.role.as_str();
+    let is_shown = |(standing, name): &(Standing, &str)| {
+        *name == role && (*standing == Standing::Ordinary || density != Density::Full)
+    };
+    !OBVIOUS_ROLES.contains(&role)
+        && !scene.tiers.iter().any(|tier| tier.role == role)
+        && !scene.roles.iter().any(is_shown)
 }
 
 fn fault(scene: &Scene, actor: &Actor) -> &'static str {
@@ -283,6 +311,9 @@ fn fault(scene: &Scene, actor: &Actor) -> &'static str {
         Lifecycle::Wiped => "disk lost",
         Lifecycle::Paused => "paused",
         Lifecycle::Up if scene.is_isolated(actor) && !has_company => "isolated",
+        Lifecycle::Up if actor.standing == Standing::Deposed && actor.group == Group::Server => {
+            "deposed"
+        }
         Lifecycle::Up => "",
     }
 }

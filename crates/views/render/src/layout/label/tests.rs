@@ -4,8 +4,8 @@ use scene::geometry::{Point, Rect};
 use scene::{Actor, Scene, StateLine};
 
 use super::{Label, lay_out};
-use crate::layout::cell::{Align, Cell};
-use crate::layout::{Anchor, Body, name};
+use crate::layout::cell::Cell;
+use crate::layout::{Anchor, name};
 use crate::measure;
 use crate::shapes::SIZE_MIN;
 
@@ -17,9 +17,8 @@ fn label(text: Rect) -> Label {
         state: vec![StateLine::plain(STATE)],
         ..Actor::default()
     };
-    let (centre, body) = (Point::default(), Body::Node { radius: 20.0 });
-    let (anchor, align) = (Anchor::Middle, Align::Top);
-    let cell = Cell { id: 0, frame: text, is_framed: false, centre, body, text, anchor, align };
+    let (centre, radius, anchor) = (Point::default(), 20.0, Anchor::Middle);
+    let cell = Cell { id: 0, frame: text, is_framed: false, centre, radius, text, anchor };
     lay_out(&Scene::default(), &actor, &cell, name::Place::Bodies)
 }
 

@@ -21,6 +21,8 @@ const CLIENT_EDGES: [(&[Edge], f64); 6] = [
 const DISTANCE: (f64, f64) = (22.0, 170.0);
 /// The minimum and the maximum gap between two clients.
 const SPACING: (f64, f64) = (8.0, 70.0);
+/// The width of a client's label in a narrow column.
+const SQUEEZED_WIDTH: f64 = 88.0;
 
 /// One way to draw some peers and clients, at any size from its minimum up.
 pub(super) struct Formation {
@@ -62,7 +64,12 @@ impl Line {
                 (Labels::Beside, _) if index < count / 2 => Edge::Left,
                 (Labels::Beside, _) => Edge::Right,
             };
-            Slot::new(detail.radius, detail.label, label_edge)
+            // Where the servers' labels are already narrow, a column of clients gives them room.
+            let is_squeezed =
+                edge.is_sideways() && label_edge == Edge::Bottom && detail.label.x < 110.0;
+            let width =
+                if is_squeezed { detail.label.x.min(SQUEEZED_WIDTH) } else { detail.label.x };
+            Slot::of_client(detail.radius, Point::new(width, detail.label.y), label_edge)
         };
         Self { edge, slots: (0..count).map(slot).collect() }
     }

@@ -7,10 +7,10 @@ use scene::Order;
 use scene::geometry::to_f64;
 use scene::{Point, Rect, Scene};
 
-use crate::layout::cell::{self, Align, Axis, Cell};
+use crate::layout::cell::{self, Axis, Cell};
 use crate::layout::plan::Arrangement;
 use crate::layout::tiling::{Part, Tiling};
-use crate::layout::{Anchor, Body, PartitionLayout};
+use crate::layout::{Anchor, PartitionLayout};
 use crate::shapes::outer_radius;
 
 /// The smallest cell: a node with a legible name, above a role of one word.
@@ -91,10 +91,9 @@ impl Grid {
                 frame,
                 is_framed: false,
                 centre: Point::new(frame.centre().x, top + outer),
-                body: Body::Node { radius },
+                radius,
                 text: Rect::new(frame.x + 1.0, top + 2.0 * outer, size.x - 2.0, label_height),
                 anchor: Anchor::Middle,
-                align: Align::Top,
             }
         })
     }

@@ -6,25 +6,26 @@ use scene::ActorId;
 use scene::geometry::{Point, Rect, to_f64, unit_vector};
 
 use super::Detail;
-use crate::layout::cell::{Align, Cell};
-use crate::layout::{Anchor, Body};
+use crate::layout::Anchor;
+use crate::layout::cell::Cell;
 use crate::shapes::outer_radius;
 
 /// The gap between a node and its label, which leaves space for a halo.
-const GAP: f64 = 8.0;
+const GAP: f64 = 7.0;
 /// The space that a label keeps free around it.
 const PADDING: f64 = 4.0;
 /// The distance between a label and the edges of the polygon.
 const CLEARANCE: f64 = 8.0;
 /// The shortest visible part of an edge, relative to the radius of a node.
-const EDGE_MIN: f64 = 2.0;
+const EDGE_MIN: f64 = 1.6;
 /// The visible length of a link that leaves ample space for the label of a message.
 const ROOMY_LINK: f64 = 235.0;
 /// The radius of the largest polygon of a few nodes. Larger ones are hard to read at a glance.
 const RADIUS_MAX: f64 = 270.0;
 /// For each way to place the labels, the range of a vertex's distance from the vertical axis in
 /// which its label is beside it. The other labels are above or below their nodes.
-const BESIDE: [(f64, f64); 5] = [(0.1, 2.0), (-1.0, 2.0), (0.1, 0.8), (-1.0, 0.1), (2.0, 2.0)];
+const BESIDE: [(f64, f64); 6] =
+    [(0.1, 2.0), (-1.0, 2.0), (0.1, 0.8), (-1.0, 0.8), (-1.0, 0.1), (2.0, 2.0)];
 
 /// A direction on the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -78,6 +79,13 @@ impl Slot {
         Self { radius, text, label_edge }
     }
 
+    /// The same for a client, whose laptop is low and has no timer. A label below it comes closer.
+    pub(super) fn of_client(radius: f64, label: Point, label_edge: Edge) -> Self {
+        let slot = Self::new(radius, label, label_edge);
+        let closer = if label_edge == Edge::Bottom { GAP } else { 0.0 };
+        Self { text: slot.text.moved(Point::new(0.0, -closer)), ..slot }
+    }
+
     /// The boxes of the node and of the label, if the node is at `centre`.
     pub(super) fn boxes(&self, centre: Point) -> [Rect; 2] {
         [Rect::square(centre, outer_radius(self.radius)), self.text.moved(centre)]
@@ -89,16 +97,13 @@ impl Slot {
     }
 
     pub(super) fn cell(&self, id: ActorId, centre: Point) -> Cell {
-        // A short label at the top of a tall area would seem detached from its node.
-        let beside = if self.text.centre().y < -6.0 { Align::Bottom } else { Align::Top };
-        let (anchor, align) = match self.label_edge {
-            Edge::Left => (Anchor::End, beside),
-            Edge::Right => (Anchor::Start, beside),
-            Edge::Top => (Anchor::Middle, Align::Bottom),
-            Edge::Bottom => (Anchor::Middle, Align::Top),
+        let anchor = match self.label_edge {
+            Edge::Left => Anchor::End,
+            Edge::Right => Anchor::Start,
+            Edge::Top | Edge::Bottom => Anchor::Middle,
         };
-        let (body, text) = (Body::Node { radius: self.radius }, self.text.moved(centre));
-        Cell { id, frame: self.bounds(centre), is_framed: false, centre, body, text, anchor, align }
+        let (radius, text) = (self.radius, self.text.moved(centre));
+        Cell { id, frame: self.bounds(centre), is_framed: false, centre, radius, text, anchor }
     }
 
     /// Slides the label along its node, away from the polygon, until no edge touches it.

@@ -1,11 +1,11 @@
 //! Tests of the tiered layout across stage sizes and node counts.
 
 use scene::{
-    Actor, Delivery, Gauge, Group, Lifecycle, Link, LinkState, Packet, Point, Rect, Scene, Shape,
+    Actor, Delivery, Gauge, Group, Lifecycle, Link, LinkState, Packet, Point, Rect, Scene, Thing,
     Tier, Tone,
 };
 
-use crate::layout::{Body, Emphasis, Layout, LayoutPlan, arrange, tests};
+use crate::layout::{Emphasis, Layout, LayoutPlan, arrange, tests};
 use crate::shapes::DOT_RADIUS;
 use crate::{svg, text};
 
@@ -31,7 +31,7 @@ fn scene(monitors: u8, servers: u8, clients: u8) -> Scene {
         ..Actor::default()
     };
     let server =
-        Actor { shape: Shape::Box, headline: "lock = c2".into(), gauge, ..monitor.clone() };
+        Actor { thing: Some(Thing::Lock), headline: "lock = c2".into(), gauge, ..monitor.clone() };
     let client = Actor {
         group: Group::Client,
         role: "thinks it holds the lock".into(),
@@ -87,9 +87,7 @@ fn frames_enclose_content_without_overlap() {
             let (frame, text) = (node.frame.inflated(0.1), node.label.bounds);
             assert!(stage.encloses(&frame), "{case}: {node:?}");
             assert!(frame.encloses(&node.bounds()) && frame.encloses(&text), "{case}: {node:?}");
-            if let Body::Node { .. } = node.body {
-                assert!(!node.bounds().inflated(-0.1).overlaps(&text), "{case}: {node:?}");
-            }
+            assert!(!node.bounds().inflated(-0.1).overlaps(&text), "{case}: {node:?}");
             let earlier = &layout.placements[..index];
             assert!(earlier.iter().all(|it| !it.frame.overlaps(&frame)), "{case}");
         }
@@ -184,7 +182,7 @@ fn draws_headline_countdown_and_alert() {
         assert!(drawn.contains(&format!("{fact}</text>")), "{fact}");
         assert!(text::paint(&scene).contains(fact), "{fact}");
     }
-    assert!(drawn.contains("SERVERS") && !drawn.contains("MONITORS"));
+    assert!(drawn.contains("Servers") && !drawn.contains("Monitors"));
 }
 
 #[test]
@@ -219,20 +217,13 @@ fn partition_gives_each_side_its_tiers() {
 }
 
 #[test]
-fn adjacent_quorum_members_share_shading() {
-    for (members, areas, channels) in [([0, 1], 1, 0), ([0, 2], 2, 1)] {
-        let mut scene = scene(3, 1, 1);
-        members.into_iter().for_each(|id: usize| scene.actors[id].in_quorum = true);
-        let quorum = arrange(&scene, DESKTOP.0, DESKTOP.1).quorum.unwrap();
-        assert_eq!((quorum.areas.len(), quorum.channels.len()), (areas, channels));
-    }
-}
-
-#[test]
 fn small_node_shows_its_ballot_in_label() {
-    let mut scene = scene(3, 3, 2);
+    let mut scene = Scene { epoch_name: "ballot", ..scene(3, 3, 2) };
     scene.actors[0].mark = "1.2".into();
-    for ((width, height), text) in [(DESKTOP, "Monitor"), (PHONE, "Monitor · 1.2")] {
-        assert_eq!(arrange(&scene, width, height).placements[0].label.lines[0].text, text);
+    for ((width, height), is_in_label) in [(DESKTOP, false), (PHONE, true)] {
+        let node = arrange(&scene, width, height).placements.swap_remove(0);
+        let inscription = node.inscription(&scene.actors[0], "ballot").unwrap();
+        assert_eq!(node.label.lines[0].text.ends_with("1.2"), is_in_label);
+        assert_eq!(inscription.mark.is_none(), is_in_label);
     }
 }

@@ -1,15 +1,15 @@
 //! Routes channels so that a message touches no text and no node other than its endpoints.
 //!
-//! Routes bend in the gutters (the gaps between tiers) and pass a tier through a gap between its
+//! Links between neighbouring tiers are straight if all of them can be. Others bend in the gutters (the gaps between tiers) and pass a tier through a gap between its
 //! cells. They are computed in column coordinates, and transposed at the end.
 
 use scene::ActorId;
 use scene::geometry::{Point, Rect, to_f64};
 
 use super::Grid;
+use crate::layout::Route;
 use crate::layout::cell::Cell;
 use crate::layout::route::{Routes, bend, curve};
-use crate::layout::{Body, Route};
 
 /// The distance that channels keep from cells.
 const CLEARANCE: f64 = 8.0;
@@ -27,7 +27,9 @@ pub(super) fn routes(grid: &Grid) -> Routes {
         for last in first..grid.bands.len() {
             // Links between the same tiers share their slack, or they would cross needlessly.
             let bundle = |slack| grid.bundle(first, last, slack);
-            let mut bundles = [1.0, 0.75, 0.5, 0.25].into_iter().map(bundle);
+            let straight = (first + 1 == last).then(|| grid.straight_bundle(first));
+            let mut bundles =
+                straight.into_iter().chain([1.0, 0.75, 0.5, 0.25].into_iter().map(bundle));
             let smoothest = bundles
                 .find(|bundle| bundle.iter().all(|(ends, route)| grid.is_free(*ends, route)));
             for ((from, to), route) in smoothest.unwrap_or_else(|| bundle(0.0)) {
@@ -51,6 +53,26 @@ impl Grid {
         self.axis.rect(cell.frame)
     }
 
+    /// The straight links between a tier and the next.
+    fn straight_bundle(&self, first: usize) -> Routes {
+        let mut routes = Routes::new();
+        for from in &self.bands[first] {
+            for to in &self.bands[first + 1] {
+                let origin = if from.is_framed {
+                    self.axis.point(self.port(from, RIGHT).on_outline)
+                } else {
+                    from.centre
+                };
+                let direction = origin.direction_to(to.centre);
+                let start =
+                    origin.advanced(direction, if from.is_framed { 0.0 } else { from.radius });
+                let end = to.centre.advanced(direction, -to.radius);
+                routes.insert((from.id, to.id), Route::new(vec![start, end]));
+            }
+        }
+        routes
+    }
+
     /// The routes between two tiers, or within one. With a slack of 1 they bend directly from their
     /// ends. With 0 they bend only in the gutters, which are always free.
     fn bundle(&self, first: usize, last: usize, slack: f64) -> Routes {
@@ -70,22 +92,21 @@ impl Grid {
         routes
     }
 
-    /// The port on one side of a cell. On a frame it is moved down by `shift` times the height.
-    fn port(&self, cell: &Cell, side: f64, shift: f64) -> Port {
-        let frame = self.frame(cell);
-        let edge = frame.centre().offset(side * frame.width / 2.0, shift * frame.height);
-        let on_outline = match cell.body {
-            Body::Node { radius } if !cell.is_framed => cell.centre.offset(side * radius, 0.0),
-            Body::Node { .. } | Body::Card(_) => edge,
-        };
-        Port { on_outline, in_gutter: Point::new(edge.x + side * CLEARANCE, on_outline.y) }
+    /// The port on one side of a cell: on the body, or on the frame if the label is in the way.
+    fn port(&self, cell: &Cell, side: f64) -> Port {
+        let (frame, centre) = (self.frame(cell), self.axis.point(cell.centre));
+        let edge = Point::new(frame.centre().x + side * frame.width / 2.0, centre.y);
+        let is_behind_label = cell.is_framed && 0.0 < side;
+        let on_outline =
+            if is_behind_label { edge } else { centre.offset(side * cell.radius, 0.0) };
+        Port { on_outline, in_gutter: edge.offset(side * CLEARANCE, 0.0) }
     }
 
     /// An arc beside the tier, wider the more nodes it skips.
     fn within_tier(&self, from: &Cell, to: &Cell, skipped: usize, slack: f64) -> Vec<Point> {
         let nearness = 1.0 / to_f64(skipped + 1);
-        let start = self.port(from, LEFT, 0.3 * nearness);
-        let end = self.port(to, LEFT, -0.3 * nearness);
+        let start = self.port(from, LEFT);
+        let end = self.port(to, LEFT);
         // A cubic curve reaches three quarters of the distance to its control points.
         let curve_offset = CURVE_OFFSET.min(self.fit.gutter(self.axis) - 2.0 * CLEARANCE);
         let pull = -curve_offset * (1.0 - 0.6 * nearness) / 0.75;
@@ -98,10 +119,7 @@ impl Grid {
     }
 
     fn across_tiers(&self, from: &Cell, to: &Cell, passed: &[Vec<Cell>], slack: f64) -> Vec<Point> {
-        // Links fan out along a frame in the order of their other ends.
-        let drop = self.frame(to).centre().y - self.frame(from).centre().y;
-        let shift = 0.3 * drop / (drop.abs() + 150.0);
-        let (start, end) = (self.port(from, RIGHT, shift), self.port(to, LEFT, -shift));
+        let (start, end) = (self.port(from, RIGHT), self.port(to, LEFT));
         let mut points = vec![start.on_outline];
         let mut at = start.in_gutter.lerp(start.on_outline, slack);
         for band in passed {
@@ -118,8 +136,8 @@ impl Grid {
     fn is_free(&self, (from, to): (ActorId, ActorId), route: &Route) -> bool {
         let obstacle = |cell: &Cell| match (cell.id == from || cell.id == to, cell.is_framed) {
             (false, _) => Some(cell.frame),
-            (true, false) => Some(cell.text),
-            (true, true) => None,
+            (true, false) => Some(cell.text.inflated(2.0 - CLEARANCE)),
+            (true, true) => Some(cell.text.inflated(-1.0 - CLEARANCE)),
         };
         let mut obstacles = self.bands.iter().flatten().filter_map(obstacle);
         obstacles.all(|area| !route.crosses(&area.inflated(CLEARANCE)))

@@ -2,17 +2,18 @@
 
 use scene::geometry::{Point, Rect, to_f64};
 use scene::{
-    Actor, ActorId, Gauge, Group, Lifecycle, Link, LinkState, Order, Prominence, Scene, Tone,
+    Actor, ActorId, Gauge, Group, Lifecycle, Link, LinkState, Order, Scene, Standing, Tone,
     TreePanel, TreeWatcher,
 };
 
 use super::cuts::is_cut_off;
-use super::frame::{ActorPosition, Frame, TEXT_LINE, client_box, status_lines};
+use super::frame::{ActorPosition, Frame, TEXT_LINE, status_lines};
 use super::label_writer::{CHIP_PADDING, LabelWriter};
 use super::regions::lacks_quorum;
 use super::{MarkKind, TreeMark, TreeText, server_names};
-use crate::layout::{Anchor, Body, Emphasis, Label, Placement, name};
+use crate::layout::{Anchor, Emphasis, Label, Placement, name};
 use crate::measure::{self, Face};
+use crate::shapes::client_box;
 
 /// How far a halo reaches beyond a body. Its outline stops short of the label.
 const HALO: f64 = 5.5;
@@ -28,13 +29,13 @@ pub(super) fn placements(
     let place = |position: &ActorPosition, label: Label| Placement {
         id: position.id,
         centre: position.centre,
-        body: Body::Node { radius: position.radius },
+        radius: position.radius,
         label,
         frame: Rect::square(position.centre, position.radius).union(&position.label),
         is_framed: false,
     };
     let positions = frame.servers.iter().chain(&frame.clients);
-    let bodies = positions.map(|position| (position.id, Body::Node { radius: position.radius }));
+    let bodies = positions.map(|position| (position.id, position.radius));
     let names = name::Place::of(scene, bodies);
     let labels = server_names::lay_out(scene, frame, texts, names);
     let servers = frame.servers.iter().zip(labels).map(|(position, name)| place(position, name));
@@ -50,7 +51,9 @@ pub(super) fn placements(
 
 /// The halo of a client, and the radius of its corners.
 pub(super) fn client_halo(centre: Point, radius: f64) -> (Rect, f64) {
-    (client_box(centre, radius).inflated(HALO), 12.0)
+    // It includes the base of the laptop, which is wider than the screen.
+    let body = client_box(centre, radius);
+    (Rect::around(centre, Point::new(1.2 * radius, body.height / 2.0)).inflated(HALO), 12.0)
 }
 
 pub(super) fn server_halo(centre: Point, radius: f64) -> (Rect, f64) {
@@ -65,26 +68,18 @@ pub(super) fn is_silent(scene: &Scene, client: ActorId) -> bool {
         || lacks_quorum(scene, client)
 }
 
+/// A wall around each server that is cut off. A client has one across its column instead.
 pub(super) fn marks(scene: &Scene, panel: &TreePanel, frame: &Frame) -> Vec<TreeMark> {
-    let servers = frame.servers.iter().map(|it| (it, server_halo(it.centre, it.radius)));
-    let clients = frame.clients.iter().map(|it| (it, client_halo(it.centre, it.radius)));
-    let marks = servers.chain(clients).filter_map(|(position, (area, corner))| {
-        let state = State::new(scene, panel, frame, scene.actor(position.id)?);
-        let kind = match state.tone {
-            // A client has a wall across its column instead.
-            _ if state.is_cut_off && frame.client(position.id).is_none() => MarkKind::CutOff,
-            // The spotlight draws a halo of its own.
-            _ if scene.spotlight.of_actor(position.id) == Prominence::Highlighted => return None,
-            Tone::Good | Tone::Warning | Tone::Bad => MarkKind::Halo(state.tone),
-            Tone::Plain | Tone::Term(_) | Tone::Value(_) => return None,
-        };
-        Some(TreeMark { kind, actor: Some(position.id), area, corner })
-    });
-    marks.collect()
+    let wall = |server: &ActorPosition| {
+        let (area, corner) = server_halo(server.centre, server.radius);
+        let mark = TreeMark { kind: MarkKind::CutOff, actor: Some(server.id), area, corner };
+        State::new(scene, panel, frame, scene.actor(server.id)?).is_cut_off.then_some(mark)
+    };
+    frame.servers.iter().filter_map(wall).collect()
 }
 
 /// The heading above the servers, and below them their faults and the number of notifications.
-/// Their leader has only its shape, since a word would compete with the leader of the clients.
+/// Their leader has only its outline, since a word would compete with the leader of the clients.
 pub(super) fn group_texts(scene: &Scene, panel: &TreePanel, frame: &Frame) -> Vec<TreeText> {
     let servers: Vec<&Actor> = frame.servers.iter().filter_map(|it| scene.actor(it.id)).collect();
     let names = |has: &dyn Fn(&Actor) -> bool, state: &str| {
@@ -165,8 +160,8 @@ impl<'a> State<'a> {
             None => scene.is_isolated(actor),
         };
         let (role, tone) = match actor.lifecycle {
-            Lifecycle::Crashed => ("Crashed", Tone::Bad),
-            Lifecycle::Wiped => ("Disk lost", Tone::Bad),
+            Lifecycle::Crashed => ("crashed", Tone::Bad),
+            Lifecycle::Wiped => ("disk lost", Tone::Bad),
             Lifecycle::Paused => (&*actor.role, Tone::Warning),
             Lifecycle::Up if is_notified => ("Notified", Tone::Warning),
             Lifecycle::Up => (
@@ -213,13 +208,16 @@ impl<'a> State<'a> {
     fn label(&self, position: &ActorPosition, anchor: Anchor, names: name::Place) -> Label {
         let area = position.label;
         let mut writer = LabelWriter::new(area, anchor);
-        if names.is_label_of(self.actor, Body::Node { radius: position.radius }) {
+        if names.is_label_of(self.actor) {
             writer.name_above_role(self.actor);
         }
         let emphasis = match self.tone {
             _ if self.is_cut_off => Emphasis::Filled(Tone::Bad),
+            _ if self.actor.lifecycle.is_down() || self.actor.standing == Standing::Deposed => {
+                Emphasis::Muted(Tone::Bad)
+            }
             Tone::Good | Tone::Warning | Tone::Bad => Emphasis::Filled(self.tone),
-            Tone::Plain | Tone::Term(_) | Tone::Value(_) => Emphasis::Normal,
+            Tone::Plain | Tone::Term(_) | Tone::Value(_) => Emphasis::Muted(Tone::Plain),
         };
         let heading = self.fault.map_or_else(
             || self.role.to_owned(),
@@ -229,7 +227,10 @@ impl<'a> State<'a> {
                 if fits { both } else { heading.to_owned() }
             },
         );
-        writer.line(&heading, Face::Role, emphasis);
+        // A laptop says that it is a client.
+        if heading != "Client" {
+            writer.line(&heading, Face::Role, emphasis);
+        }
         writer.line(&self.actor.alert, Face::Role, Emphasis::Alert);
         match self.gauge {
             Some(gauge) if self.is_expiring => writer.countdown(gauge, self.details.len().min(1)),

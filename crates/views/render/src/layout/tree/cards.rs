@@ -82,8 +82,12 @@ fn card(scene: &Scene, panel: &TreePanel, item: &Item, content: &Content, slot: 
         Row::Leaves if has_room_below_name => content.stacked(node, bounds, size),
         Row::Leaves | Row::Upper(_) => (content.in_line(bounds, size), None),
     };
+    let prominence = prominence(scene, panel, item.node);
     let gauge = match bar {
         Some((gauge, area)) if is_renewed(scene, panel, node) => Some(GaugeBar::bare(gauge, area)),
+        Some((gauge, area)) if prominence == Prominence::Highlighted => {
+            Some(GaugeBar::stressed(gauge, area))
+        }
         Some((gauge, area)) => Some(GaugeBar::inline(gauge, area)),
         None => None,
     };
@@ -99,7 +103,7 @@ fn card(scene: &Scene, panel: &TreePanel, item: &Item, content: &Content, slot: 
         change: node.change,
         tone: node.tone,
         owner_tone: owner.and_then(|owner| scene.client_tone(owner.actor)),
-        prominence: prominence(scene, panel, item.node),
+        prominence,
         tooltip: describe(node),
     }
 }

@@ -39,6 +39,7 @@ pub(super) fn walls(scene: &Scene, frame: &Frame) -> Vec<TreeLine> {
             kind: LineKind::Wall,
             route: partition::zigzag(start, end),
             prominence: Prominence::Normal,
+            tone: scene::Tone::Plain,
             link: None,
         }
     };

@@ -4,7 +4,7 @@
 use std::f64::consts::{FRAC_PI_2, TAU};
 
 use scene::geometry::{Point, Rect, clamp, to_f64, unit_vector};
-use scene::{Actor, ActorId, Group, Scene, Shape, TreeNode, TreePanel};
+use scene::{Actor, ActorId, Scene, Shape, TreeNode, TreePanel};
 
 use super::label_writer::NAME_GAP;
 use super::outline::Capacity;
@@ -12,6 +12,7 @@ use super::queue::{self, Occupant};
 use super::regions::ServerRegion;
 use crate::layout::cell::Axis;
 use crate::layout::{Anchor, name};
+use crate::shapes::client_box;
 
 const MARGIN: f64 = 8.0;
 /// The padding inside the tinted area.
@@ -51,11 +52,6 @@ impl ActorPosition {
     pub(super) fn card(&self) -> Rect {
         client_box(self.centre, self.radius)
     }
-}
-
-/// The outline that `shapes` gives to a client.
-pub(super) fn client_box(centre: Point, radius: f64) -> Rect {
-    Rect::around(centre, Point::new(radius * 0.95, radius * 0.74))
 }
 
 pub(super) struct Frame {
@@ -104,7 +100,7 @@ struct Request {
 
 impl Frame {
     pub(super) fn new(scene: &Scene, panel: &TreePanel, stage: Point) -> Self {
-        let is_inside = |actor: &&Actor| actor.group == Group::Server && actor.shape != Shape::Card;
+        let is_inside = |actor: &&Actor| actor.shape == Shape::Server;
         let servers: Vec<ActorId> = scene.actors.iter().filter(is_inside).map(|it| it.id).collect();
         let outside: Vec<&Actor> = scene.actors.iter().filter(|it| !is_inside(it)).collect();
         let occupants = queue::arrange(panel, &outside);
@@ -138,10 +134,8 @@ impl Frame {
                 && node.old_session.is_none()
                 && node.parent.is_none_or(|parent| parent == 0)
         };
-        let has_few_keys = scene.is_terse
-            && has_bars_on_cards
-            && panel.nodes.len() <= 4
-            && panel.nodes.iter().all(is_plain);
+        let has_few_keys =
+            has_bars_on_cards && panel.nodes.len() <= 4 && panel.nodes.iter().all(is_plain);
         let request = Request {
             servers,
             clients: occupants.iter().map(|occupant| occupant.actor).collect(),
@@ -206,7 +200,8 @@ impl Frame {
         };
         Capacity {
             upper_rows: count(self.upper.height, ROW_PITCH_MIN).max(2),
-            upper_row: count(self.upper.width, 76.0).max(2),
+            // Each has room for a name as long as `election/`, and for the gap after it.
+            upper_row: count(self.upper.width + 8.0, 83.0).max(2),
             leaves: leaves.max(self.occupants().count() + 1),
         }
     }
@@ -244,9 +239,9 @@ impl Request {
         let (left, right) = (MARGIN + PADDING, size.x - MARGIN - PADDING);
         // The tree is as high as it would be on a stage without the names.
         let height = size.y - self.name_height;
-        let radius = if height < 380.0 { 22.0 } else { 27.0 };
+        let radius = if height < 380.0 { 25.0 } else { 29.0 };
         let label_top = size.y - self.label_height - 2.0;
-        let client_y = label_top - 8.0 - radius * 0.74;
+        let client_y = label_top - 7.0 - radius * 0.74;
         let bottom = match self.clients.is_empty() {
             true => size.y - MARGIN,
             false => client_y - radius * 0.74 - clamp(height * 0.6 - 174.0, 30.0, 90.0),
@@ -304,12 +299,12 @@ impl Request {
         let leaves =
             Rect::new(left + 26.0, HEADER_HEIGHT, edge - left - 34.0, low - 6.0 - HEADER_HEIGHT);
         let pitch = (leaves.height / count.max(1.0)).min(104.0);
-        let radius = clamp(pitch * 0.42, 18.0, 23.0);
+        let radius = clamp(pitch * 0.42, 18.0, 21.0);
         let client_x = size.x * 0.545 + radius;
         let position = |(index, id): (usize, &ActorId)| {
             let y = leaves.y + (to_f64(index) + 0.5) * pitch;
             let (x, height) = (
-                client_x + radius + 7.0,
+                client_x + 1.2 * radius + 6.5,
                 (pitch - 3.0).min(TALL_LABEL_HEIGHT + 11.0 + self.name_height),
             );
             let label = Rect::new(x, y - height / 2.0, size.x - x - 3.0, height);

@@ -45,7 +45,7 @@ impl LabelWriter {
         }
         let spare = if self.anchor == Anchor::Middle { self.area.width - width } else { 0.0 };
         let row = Rect::new(self.area.x + spare / 2.0, self.y, width, height);
-        let is_first = self.label.lines.is_empty();
+        let is_first = self.label.lines.is_empty() && self.label.gauge.is_none();
         self.label.bounds = if is_first { row } else { self.label.bounds.union(&row) };
         self.y += height;
         Some(row)

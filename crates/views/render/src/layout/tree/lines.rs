@@ -11,10 +11,10 @@ use scene::{
 use super::cuts::is_cut_off;
 use super::frame::{ActorPosition, Frame};
 use super::outline::{Item, Row};
-use super::passage::{Passage, rounded};
+use super::passage::Passage;
 use super::{LineKind, TreeCard, TreeLine, TreeText};
 use crate::layout::cell::Axis;
-use crate::layout::route::{Routes, curve};
+use crate::layout::route::{Routes, curve, rounded};
 use crate::layout::{Anchor, Route};
 use crate::measure::Face;
 
@@ -63,6 +63,7 @@ impl Wiring<'_> {
                 kind: if is_broken { LineKind::BrokenBranch } else { LineKind::Branch },
                 route: Route::new(points),
                 prominence: card.prominence,
+                tone: Tone::Plain,
                 link: None,
             })
         };
@@ -144,6 +145,7 @@ impl Wiring<'_> {
                 kind: if is_broken { LineKind::BrokenOwner } else { LineKind::Owner },
                 route: Route::new(points.map(|at| axis.point(at)).collect()),
                 prominence: card.prominence,
+                tone: card.owner_tone.unwrap_or_default(),
                 link: if is_broken { None } else { server.map(|server| (server, position.id)) },
             })
         };
@@ -167,7 +169,8 @@ impl Wiring<'_> {
             };
             let name = if has_fired { "fired" } else { "watch" };
             let key = format!("{name}-{}-{}", arrow.position.id, card.key);
-            TreeLine { key, kind: arrow.kind, route, prominence, link: None }
+            let tone = self.scene.client_tone(arrow.position.id).unwrap_or_default();
+            TreeLine { key, kind: arrow.kind, route, prominence, tone, link: None }
         };
         let mut lines: Vec<TreeLine> = arrows.iter().map(&mut line).collect();
         lines.order_by_key(|line| line.kind == LineKind::FiredWatch);
@@ -231,7 +234,7 @@ impl Wiring<'_> {
         if axis == Axis::Columns && is_neighbour && SIDE_PITCH_MIN <= self.frame.pitch {
             // From its side, the arrow is longer and leaves room for the client's own messages.
             let x = client.centre().x - side * (client.width / 2.0 + CLEARANCE + 2.0);
-            let start = Point::new(x, client.y + client.height * 0.3);
+            let start = Point::new(x, client.y + client.height * 0.45);
             let first = Point::new(start.x + (end.x - start.x) * 0.5, start.y - 4.0);
             let second = Point::new(end.x + side * 6.0, f64::midpoint(start.y, end.y));
             return Route::new(curve([start, first, second, end]).collect());

@@ -7,13 +7,12 @@ use scene::geometry::{Point, Rect};
 
 use super::frame::Frame;
 use crate::layout::Route;
-use crate::layout::route::curve;
+use crate::layout::route::CORNER;
 
 /// The distance of the lane from the leaves.
 const LANE: f64 = 12.0;
 /// The distance that a way keeps from the cards that it goes around. Two rows are twice as far apart.
 const CLEARANCE: f64 = 4.0;
-const CORNER: f64 = 10.0;
 
 /// The boxes above the leaves.
 pub(super) struct Passage {
@@ -57,18 +56,4 @@ impl Passage {
         let corners = [(port_x, under), (around, under), (around, self.lane)];
         [&[port][..], &corners.map(|(x, y)| Point::new(x, y)), &[end]].concat()
     }
-}
-
-/// A path through these points with round corners, which stay close to it.
-pub(super) fn rounded(mut points: Vec<Point>) -> Vec<Point> {
-    points.dedup();
-    let mut path = vec![points[0]];
-    for corner in points.windows(3) {
-        let &[before, at, after] = corner else { continue };
-        let toward =
-            |other| at.advanced(at.direction_to(other), CORNER.min(at.distance(other) / 2.0));
-        path.extend(curve([toward(before), at, at, toward(after)]).step_by(4));
-    }
-    path.extend(points.last());
-    path
 }

@@ -160,6 +160,7 @@ impl Regions {
             kind: LineKind::Wall,
             route,
             prominence: Prominence::Normal,
+            tone: Tone::Plain,
             link: None,
         });
     }

@@ -7,7 +7,7 @@ use scene::{Actor, Scene};
 use super::TreeText;
 use super::frame::{ActorPosition, Frame};
 use super::label_writer::LabelWriter;
-use crate::layout::{Anchor, Body, Label, name};
+use crate::layout::{Anchor, Label, name};
 use crate::measure::{self, Face};
 
 /// The distance between a server and its name.
@@ -27,8 +27,7 @@ pub(super) fn lay_out(
     let mut taken: Vec<Rect> = bodies.chain(texts.iter().map(TreeText::bounds)).collect();
     let mut labels = Vec::new();
     for server in &frame.servers {
-        let body = Body::Node { radius: server.radius };
-        let actor = scene.actor(server.id).filter(|actor| names.is_label_of(actor, body));
+        let actor = scene.actor(server.id).filter(|actor| names.is_label_of(actor));
         let label = actor.and_then(|actor| place(scene, actor, server, frame, &taken));
         // Two names in a row must not read as one.
         let widened = |area: Rect| Rect { x: area.x - GAP, width: area.width + 2.0 * GAP, ..area };

@@ -123,13 +123,21 @@ fn owned_node_is_in_line_with_its_owner() {
     }
 }
 
+/// A tree as ZooKeeper's. One with bars on its cards also leaves its room to the servers while it has
+/// only a few keys.
+fn without_bars(mut fixture: TreeFixture) -> TreeFixture {
+    fixture.panel.style =
+        Box::leak(Box::new(scene::TreeStyle { gauge: "", ..*fixture.panel.style }));
+    fixture
+}
+
 #[test]
 fn servers_and_clients_stay_put_when_tree_changes() {
-    let mut empty = TreeFixture::election(5);
+    let (mut empty, large) = (without_bars(TreeFixture::election(5)), without_bars(large_tree(5)));
     empty.panel.nodes.truncate(2);
     empty.panel.watches.clear();
     for (width, height) in SIZES {
-        let [before, after] = [&empty, &large_tree(5)].map(|fixture| {
+        let [before, after] = [&empty, &large].map(|fixture| {
             let placements = arrange(&scene(fixture, 3), width, height).placements;
             placements.iter().map(|it| it.centre).collect::<Vec<_>>()
         });
@@ -178,7 +186,7 @@ fn label_names_cut_links() {
     scene.links = vec![cut(0, 101), cut(0, 103), cut(1, 103), cut(2, 103)];
     let layout = arrange(&scene, 960.0, 400.0);
     let lines = |id| layout.placement(id).unwrap().label.lines.iter().map(|it| &*it.text);
-    assert!(lines(101).eq(["Client", "cut from s1"]));
+    assert!(lines(101).eq(["cut from s1"]));
     assert!(lines(103).eq(["Client, cut off"]));
     let walls = tree(&layout).lines.iter().filter(|line| line.kind == LineKind::Wall);
     assert!(walls.map(|wall| &*wall.key).eq(["cut-103"]));
@@ -190,8 +198,8 @@ fn label_names_cut_links() {
 fn servers_take_the_room_of_a_bare_tree() {
     let mut bare = TreeFixture::election(0);
     bare.panel.nodes.truncate(1);
-    let [large, small] =
-        [bare, TreeFixture::election(0)].map(|it| arrange(&scene(&it, 3), 960.0, 400.0));
+    let [large, small] = [bare, TreeFixture::election(0)]
+        .map(|it| arrange(&scene(&without_bars(it), 3), 960.0, 400.0));
     assert!(small.placements[0].bounds().width < large.placements[0].bounds().width);
     assert!(!tree(&small).has_places_of(tree(&large)));
 }
@@ -220,8 +228,8 @@ fn label_names_direction_of_one_way_cut() {
     scene.links = vec![cut(101, 0), cut(1, 103)];
     let layout = arrange(&scene, 960.0, 400.0);
     let lines = |id| layout.placement(id).unwrap().label.lines.iter().map(|it| &*it.text);
-    assert!(lines(101).eq(["Client", "cannot reach s1"]));
-    assert!(lines(103).eq(["Client", "cannot hear s2"]));
+    assert!(lines(101).eq(["cannot reach s1"]));
+    assert!(lines(103).eq(["cannot hear s2"]));
 }
 
 #[test]

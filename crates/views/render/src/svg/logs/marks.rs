@@ -1,29 +1,30 @@
 //! What is painted over the cells of logs: compared and replaced entries, nextIndex and matchIndex.
 
 use scene::geometry::{Point, Rect};
-use scene::{LogComparison, LogRow, Scene, Tone};
+use scene::{LogComparison, LogPanel, LogRow, Scene, Tone};
 
+use crate::cast::entry;
 use crate::layout::Anchor;
-use crate::log_columns::GAP;
+use crate::log_columns::{GAP, Ring};
 use crate::measure::{Face, width};
 use crate::shapes::points;
-use crate::svg::{TextStyle, Theme, push, style, write_box, write_circle, write_line, write_text};
+use crate::svg::{
+    TextStyle, Theme, push, style, write_box, write_circle, write_line, write_pieces, write_text,
+};
 
 const LEGEND_WIDTH: f64 = 156.0;
 
 pub(super) fn on_cell(
     out: &mut String,
     scene: &Scene,
+    log: &LogPanel,
     row: &LogRow,
     index: u64,
     area: Rect,
     theme: &Theme,
 ) {
-    if let Some(comparison) = scene.comparison_at((row.actor, index)) {
-        let dashes =
-            if row.cell(index).is_some_and(|cell| cell.committed) { "none" } else { "5 3" };
-        write_box(out, area, 5.0, &style("none", colour(comparison, theme), 3.0, dashes));
-    }
+    let ring = Ring::of(scene, log, row, index);
+    write_pieces(out, ring.map(|ring| entry::ring(area, ring.colour())), theme);
     if let Some(current) = row.cell(index)
         && let Some(old) = row.discarded_cell(index)
     {
@@ -73,7 +74,7 @@ fn colour(comparison: &LogComparison, theme: &Theme) -> &'static str {
 /// A tag on the corner of a cell, with the command that it had before.
 fn replaced(out: &mut String, text: &str, top_left: Point, theme: &Theme) {
     let tag = Rect::new(top_left.x, top_left.y, width(text, Face::Note) + 6.0, 14.0);
-    write_box(out, tag, 3.0, &style(theme.panel, theme.bad, 1.5, "none"));
+    write_box(out, tag, 3.0, &style(theme.bad_wash, theme.bad, 1.2, "none"));
     write_text(
         out,
         tag.centre().offset(0.0, 4.0),
