@@ -229,7 +229,9 @@ export async function axe(page, within = "document") {
     const context = within === "document" ? document : within;
     // Halfway through a change of colour, text may have any contrast.
     for (const animation of document.getAnimations()) {
-      if (animation instanceof window.CSSTransition) animation.finish();
+      if (animation instanceof window.CSSTransition) {
+        animation.finish();
+      }
     }
     // WCAG 2.2 has this rule, but axe leaves it off.
     const rules = { "target-size": { enabled: true } };

@@ -76,6 +76,9 @@ pub struct Scene {
     /// The entries that are committed although their node does not know it, by node and index.
     #[serde(skip)]
     pub unknown_commits: Vec<(ActorId, u64)>,
+    /// Whether the clients are hidden throughout, so that the picture keeps no room for them.
+    #[serde(skip)]
+    pub omits_clients: bool,
     /// Whether the logs show nextIndex and matchIndex, with a legend.
     #[serde(skip)]
     pub shows_next_index: bool,
@@ -650,6 +653,9 @@ pub struct Window {
     /// The selected node. If it is one of several leaders, the logs show its progress.
     #[serde(skip)]
     pub selected: Option<ActorId>,
+    /// Whether only the servers are shown, whatever the script hides.
+    #[serde(skip)]
+    pub hides_clients: bool,
 }
 
 /// A table of short texts.

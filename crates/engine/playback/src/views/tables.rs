@@ -2,6 +2,7 @@
 //! rows a table of rounds needs.
 
 use protocol::{NodeId, NodeSet};
+use run_format::Detail;
 use run_format::{Action, SavedRun};
 use scene::{LogPanel, LogRow, Panel, Scene, Window};
 
@@ -73,7 +74,16 @@ impl Tables {
         let mut scene = picture.scene(panels, spares);
         mechanism::mark(&mut scene, timeline, window);
         let script = ScriptProgress::of(timeline);
-        hide::hide(&script.hidden_details().collect::<Vec<_>>(), &mut scene);
+        let mut hidden: Vec<_> = script.hidden_details().collect();
+        hidden.extend(window.hides_clients.then_some(&Detail::Clients));
+        hide::hide(&hidden, &mut scene);
+        let saved = timeline.saved();
+        let mut later = saved.script.iter().filter_map(|action| action.presentation.hide.as_ref());
+        let from_start = saved.presentation.hide.iter().flatten().any(|it| *it == Detail::Clients);
+        scene.omits_clients = window.hides_clients
+            || from_start
+                && hidden.contains(&&Detail::Clients)
+                && later.all(|details| details.contains(&Detail::Clients));
         if script.open_question().is_some_and(|action| !action.is_task()) {
             hide::what_no_node_knows(&mut scene);
         }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use scene::geometry::Point;
-use scene::{ActorId, Scene, Tier};
+use scene::{ActorId, Group, Scene, Tier};
 
 use super::cell::{Cell, CellKind};
 use super::partition::PartitionLayout;
@@ -24,6 +24,7 @@ pub struct LayoutPlan {
     tiers: Vec<Tier>,
     channels: Vec<(ActorId, ActorId)>,
     parts: Vec<Part>,
+    hides_clients: bool,
     arrangement: Arrangement,
     partition: PartitionLayout,
 }
@@ -44,7 +45,14 @@ impl LayoutPlan {
     pub fn new(scene: &Scene, width: f64, height: f64) -> Self {
         let usable = |side: f64| if side.is_finite() { side.max(1.0) } else { 1.0 };
         let size = Point::new(usable(width), usable(height));
-        let (arrangement, partition) = arrange(scene, size);
+        let hides_clients = is_ring_without_clients(scene);
+        let (arrangement, partition) = if hides_clients {
+            let mut servers = scene.clone();
+            servers.actors.retain(|actor| actor.group == Group::Server);
+            arrange(&servers, size)
+        } else {
+            arrange(scene, size)
+        };
         Self {
             size,
             actors: kinds(scene).collect(),
@@ -52,6 +60,7 @@ impl LayoutPlan {
             tiers: scene.tiers.clone(),
             channels: scene.channels.clone(),
             parts: Part::all(scene),
+            hides_clients,
             arrangement,
             partition,
         }
@@ -62,6 +71,7 @@ impl LayoutPlan {
         self.tiers == scene.tiers
             && self.channels == scene.channels
             && scene.actors.iter().map(|actor| &actor.display_name).eq(&self.names)
+            && self.hides_clients == is_ring_without_clients(scene)
             && self.parts == Part::all(scene)
             && kinds(scene).eq(self.actors.iter().copied())
     }
@@ -98,6 +108,11 @@ impl LayoutPlan {
         layout.counters = counter::lay_out(scene, &layout);
         layout
     }
+}
+
+/// Whether a whole ring never shows its clients. Room for them would push it off the centre.
+fn is_ring_without_clients(scene: &Scene) -> bool {
+    scene.omits_clients && !scene.has_tiers() && scene.partition.sides.is_empty()
 }
 
 fn arrange(scene: &Scene, size: Point) -> (Arrangement, PartitionLayout) {
