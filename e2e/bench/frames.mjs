@@ -32,7 +32,7 @@ const STAGES = {
   // Playgrounds under chaos, after these clicks.
   "play-raft": { link: "#play=raft", packetsMin: 1, clicks: ["chaos"] },
   "play-raft-rules": { link: "#play=raft", packetsMin: 1, clicks: ["do-algorithm", "chaos"] },
-  "play-raft-both": { link: "#play=raft", packetsMin: 1, clicks: ["show-both", "chaos"] },
+  "play-raft-both": { link: "#play=raft&show=both", packetsMin: 1, clicks: ["chaos"] },
   "play-raft-9": { link: "#play=raft", packetsMin: 8, clicks: [...Array(4).fill("more-servers"), "chaos"] },
   "play-zookeeper": { link: "#play=zookeeper", packetsMin: 1, clicks: ["chaos"] },
   "play-zookeeper-9": { link: "#play=zookeeper", packetsMin: 8, clicks: [...Array(6).fill("more-servers"), "chaos"] },
@@ -102,6 +102,11 @@ async function play(run, { isAlone = false, clicks = [] }) {
       await synod.seek(beginUs);
       await synod.play();
       for (const id of clicks) {
+        // The menu of the dock gets its items when it is first opened.
+        if (!document.getElementById(id)) {
+          document.getElementById("dock-more-button").click();
+          await synod.settled();
+        }
         document.getElementById(id).click();
         await synod.settled();
       }
@@ -169,13 +174,17 @@ async function longestOpening() {
     const { synod } = window;
     await synod.open('lab = "raft"\n[config]\nservers = 5\nclients = 2\n');
     await synod.pause();
+    const switchView = () => document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "T", shiftKey: true, bubbles: true }));
     let longest = 0;
     for (const minute of [60, 1, 13, 29, 47, 59]) {
-      document.getElementById("show-cluster").click();
+      while (!document.querySelector(".shows-cluster")) {
+        switchView();
+        await synod.settled();
+      }
       await synod.seek(minute * 60_000_000);
       await synod.settled();
       const began = performance.now();
-      document.getElementById("show-sequence").click();
+      switchView();
       do {
         await new Promise((done) => requestAnimationFrame(done));
       } while (!document.querySelector(".sequence canvas[width]"));

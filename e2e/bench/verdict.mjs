@@ -11,7 +11,7 @@ const browser = await launch();
 try {
   const page = await browser.newPage({ viewport: { width: 1366, height: 650 } });
   await page.goto(`${server.url}#play=raft`);
-  await page.click("#cluster-fold");
+  await page.getByRole("button", { name: /^(Set up|Cluster)/ }).click();
   await page.click("#do-given");
   const example = await page.waitForSelector('button:text("Figure 7")');
   console.log(`verdict_ms ${Math.round(await example.evaluate(timeOfVerdict))}`);

@@ -34,8 +34,23 @@ export async function chooseSystem(page, name) {
 
 /** Opens the list of exercises. */
 export async function openExercises(page) {
-  await ((await page.isVisible("#do-lessons")) ? page.click("#do-lessons") : choose(page, "tools", "lessons"));
-  await page.click("dialog button:text-is('Exercises')");
+  await page.click("#do-lessons");
+  await page.click("#shelf-exercises");
+}
+
+/** Presses a button of the dock or beside it, and first opens More if it is there. */
+export async function pressInDock(page, selector) {
+  if (!(await page.isVisible(selector))) {
+    await page.click("#dock-more-button");
+  }
+  await page.click(selector);
+}
+
+/** Opens Set up, unless it is open. */
+export async function openSetUp(page) {
+  if (!(await page.isVisible("#set-up"))) {
+    await pressInDock(page, "#set-up-button");
+  }
 }
 
 /** Opens the menu `tools`, `more`, `faults` or `invariants`, calls `read`, and closes it again. */

@@ -159,9 +159,9 @@ test("letter keys work in a Russian keyboard layout, and a Latin layout keeps it
     await api(page).state();
   };
   await press({ key: "ğ", code: "KeyG" });
-  assert.equal(await page.locator("#gallery-filter").count(), 0);
+  assert.equal(await page.locator("#search").count(), 0);
   await press({ key: "п", code: "KeyG" });
-  await page.waitForSelector("#gallery-filter");
+  await page.waitForSelector("#search");
   await page.done();
 });
 

@@ -1,5 +1,5 @@
 // The same runs have the same digests in every host: the benchmark's named runs, and 200 random runs of each system.
-// The module takes minutes to build. The default tier compares digests in `page-native` and `firefox`, with the page.
+// The module takes minutes to build. The default tier compares digests in `page-digests` and `firefox`, with the page.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

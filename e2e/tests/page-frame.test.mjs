@@ -148,7 +148,7 @@ test("Enter on Continue walks a scenario and leads to the lessons, and the focus
   const page = await synod.openPage();
   await page.keyboard.press("g");
   await page.locator(".gallery-card").first().press("Enter");
-  await page.waitForSelector("dialog", { state: "detached" });
+  await page.waitForSelector(".learn", { state: "detached" });
   await stopped(page);
   let asked = false;
   while (["Continue", "Show answer"].includes(await page.textContent("#do-continue"))) {
@@ -172,8 +172,8 @@ test("Enter on Continue walks a scenario and leads to the lessons, and the focus
   }
   assert.ok(asked, "the introduction asks a question");
   await page.keyboard.press("Enter");
-  await page.waitForSelector(".course");
-  await page.click("#dialog-close");
+  await page.waitForSelector(".topics");
+  await page.keyboard.press("Escape");
   await eventually.equal(() => focused(page), "do-continue");
   await page.done();
 });
@@ -303,7 +303,7 @@ test("a phone shows the picture and its bar without scrolling, and the actions o
   const picture = await page.locator(".picture").boundingBox();
   await page.tap("#actor-1");
   await page.tap("#verb-crash");
-  await eventually.equal(() => page.textContent("#verb-crash"), "Restart s2");
+  await eventually.equal(() => page.textContent("#verb-restart"), "Restart s2");
   await screenshot(page, "phone-action-bar");
   assert.equal(await page.locator(".drawer").count(), 0);
   assert.deepEqual(await page.locator(".picture").boundingBox(), picture);

@@ -27,16 +27,13 @@ for (const [theme, size] of variants()) {
   test(`the first screen has the name, the sentence, the cluster and the buttons, ${theme}, ${size}`, async () => {
     const page = await openHome({ theme, size: SIZES[size] });
     await page.evaluate(holdFrames);
-    assert.match(await page.innerText(".home-text"), /Synod simulates distributed systems/);
+    assert.match(await page.innerText(".home-text"), /Raft, Paxos and ZooKeeper/);
     for (const selector of [".mark-name", ".home-text", ".cluster", ".home-hint", "#home-crash", "#home-lesson"]) {
       const { x, y, width, height } = await page.locator(selector).boundingBox();
       assert.ok(x >= 0 && y >= 0 && x + width <= SIZES[size].width + 1 && y + height <= SIZES[size].height, selector);
     }
-    // The pictures are lazy, and some are below the window.
-    const drawn = await page.$$eval(".home-card img", (images) =>
-      Promise.all(images.map((image) => Object.assign(image, { loading: "eager" }).decode().then(() => image.offsetHeight > 0))),
-    );
-    assert.deepEqual(drawn, [true, true, true, true]);
+    assert.equal(await page.locator(".home-card svg:visible").count(), 4);
+    assert.equal(await page.locator(".button.primary").count(), 1);
     assert.deepEqual(await axe(page), []);
     await screenshot(page, `home-${theme}-${size}`);
     await page.evaluate(() => window.releaseFrames());
@@ -69,14 +66,13 @@ test("a card and the first lesson take one tap, and Back returns", async () => {
   const destinations = {
     "Who leads next?": ".has-tree .tree-node:has-text('n-4')",
     "Can there be two leaders?": "h1:has-text('Two leaders')",
-    "What if a server lies?": "h1:has-text('equivocating')",
-    "Can you write Raft?": ".has-workbench",
-    "What breaks in real life?": ".slide-title:has-text('Real outages')",
+    "Can you break it?": ".challenge",
+    "Can you write Raft?": ".exercise-tile",
     "Start the first lesson": ".slide-title:has-text('Consensus')",
     "Crash the leader": ".bar .bar-progress",
   };
-  // The sample has one card and both buttons. `web/src/workspace/home.rs` opens the link of every card.
-  for (const label of pick(["Who leads next?", "Start the first lesson", "Crash the leader"], Object.keys(destinations))) {
+  // The sample has two cards and both buttons. `web/src/workspace/home.rs` opens the link of every card.
+  for (const label of pick(["Who leads next?", "Can you write Raft?", "Start the first lesson", "Crash the leader"], Object.keys(destinations))) {
     await page.tap(`text=${label}`);
     await page.waitForSelector(destinations[label], { state: "attached" });
     assert.equal(await isHome(page), false, label);
@@ -104,11 +100,11 @@ test("a key, a click on a server and a script act on the run, and show the playe
   }
 });
 
-test("the home page stays behind the lessons and after a reload, and its cluster goes on", async () => {
+test("the home page stays behind Learn and after a reload, and its cluster goes on", async () => {
   const page = await openHome();
   const title = await page.title();
   await page.keyboard.press("g");
-  await page.waitForSelector("dialog");
+  await page.waitForSelector(".learn");
   await page.keyboard.press("Escape");
   assert.equal(await isHome(page), true);
   await reload(page);

@@ -28,7 +28,7 @@ function sets(page) {
 async function fromGallery(title, options) {
   const page = await synod.openPage(options);
   await page.keyboard.press("g");
-  await page.fill("#gallery-filter", title);
+  await page.fill("#search", title);
   await page.locator(".gallery-card", { has: page.locator(`b:text-is("${title}")`) }).first().focus();
   await page.keyboard.press("Enter");
   await page.waitForSelector("dialog", { state: "detached" });

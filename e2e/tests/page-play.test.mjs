@@ -70,10 +70,10 @@ test("after a click Space plays or pauses; after Tab it presses the button that 
   assert.equal(await faults(), 1, "no other server crashed");
   await page.keyboard.press("Tab");
   await page.keyboard.press("Space");
-  assert.equal(await playing(), false, "Space presses the button that Tab has reached");
-  await api(page).seek(1_000_000);
+  assert.deepEqual([await playing(), await faults()], [false, 0], "Space presses Restart, which Tab has reached");
+  await api(page).seek(2_000_000);
   const before = await faults();
-  await page.focus("#verb-crash");
+  await page.focus("#verb-partition");
   await page.keyboard.press("Space");
   assert.notEqual(await faults(), before, "Space presses a button with keyboard focus");
 
@@ -87,10 +87,10 @@ test("after a click Space plays or pauses; after Tab it presses the button that 
   // The scenario would stop by itself at its first pause point.
   await betweenFrames(page, async () => {
     await page.click(".gallery-card >> nth=1");
-    await page.waitForSelector("dialog", { state: "detached" });
+    await page.waitForSelector(".learn", { state: "detached" });
     await api(page).pause();
     await page.keyboard.press("Space");
-    await eventually.equal(() => page.locator("dialog[open]").count(), 0, "the gallery stays closed");
+    await eventually.equal(() => page.locator(".learn").count(), 0, "Learn stays closed");
     assert.equal(await playing(), true, "after a scenario was chosen");
   });
   await page.done();

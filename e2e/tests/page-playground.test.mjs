@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { choose, openSetUp, pressInDock } from "../lib/controls.mjs";
 import { handle } from "../lib/nodes.mjs";
-import { jumpToPausePoint } from "../lib/playback.mjs";
 import { SIZES, api, axe, isReady, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -16,12 +16,6 @@ after(() => synod.stop());
 const open = (options) => synod.openPage({ hash: "play=raft", ...options });
 const reads = (page, text) => page.waitForSelector(`.narration:has-text("${text}")`);
 const LOW = { width: 1366, height: 650 };
-const openGiven = async (page) => {
-  if (!(await page.isVisible("#do-given"))) {
-    await page.click("#cluster-fold");
-  }
-  await page.click("#do-given");
-};
 const frame = async (page) => (await api(page).state()).frame;
 
 test("a write by keyboard is answered, and a bad value keeps its text", async () => {
@@ -32,7 +26,7 @@ test("a write by keyboard is answered, and a bad value keeps its text", async ()
   await page.keyboard.press("Tab");
   await page.keyboard.type("colour");
   await page.keyboard.press("Enter");
-  await page.waitForSelector(".selection-error");
+  await page.waitForSelector(".dock-error");
   assert.deepEqual(await axe(page), []);
   await page.keyboard.type(" = red");
   await page.keyboard.press("Enter");
@@ -43,7 +37,9 @@ test("a write by keyboard is answered, and a bad value keeps its text", async ()
 
 test("one drag of a slider is one step of Undo, and the lane rewinds", async () => {
   const page = await open();
-  await page.dragAndDrop("#cluster-loss", "#cluster-loss", { sourcePosition: { x: 8, y: 14 }, targetPosition: { x: 38, y: 14 } });
+  await openSetUp(page);
+  const { width } = await page.locator("#cluster-loss").boundingBox();
+  await page.dragAndDrop("#cluster-loss", "#cluster-loss", { sourcePosition: { x: 8, y: 14 }, targetPosition: { x: 0.45 * width, y: 14 } });
   await reads(page, "drops 20%");
   await page.click("#do-undo");
   assert.equal(await page.inputValue("#cluster-loss"), "0");
@@ -58,10 +54,11 @@ test("one drag of a slider is one step of Undo, and the lane rewinds", async () 
 
 test("on a phone, another system, its size and its faults survive a reload", async () => {
   const page = await open({ size: SIZES.phone });
+  await page.click("#playgrounds-button");
   await page.click(".playgrounds >> text=ZooKeeper");
-  await page.click("#cluster-fold");
+  await openSetUp(page);
   await page.click("#more-candidates");
-  await page.click("#cluster-fold");
+  await page.click("#dock-more-button");
   await page.click(handle("c4"));
   await page.click("#verb-crash");
   assert.deepEqual(await axe(page), []);
@@ -73,7 +70,7 @@ test("on a phone, another system, its size and its faults survive a reload", asy
   await page.done();
 });
 
-test("a line beside the leading candidate shows whom it cuts off, and Heal on its wall ends that", async () => {
+test("a line beside the leading candidate shows whom it cuts off, and Heal ends that", async () => {
   const page = await open({ hash: "play=zookeeper" });
   const [first, second] = await Promise.all(["c1", "c2"].map((name) => page.locator(handle(name)).boundingBox()));
   const x = (first.x + first.width + second.x) / 2;
@@ -84,7 +81,7 @@ test("a line beside the leading candidate shows whom it cuts off, and Heal on it
   assert.ok(preview.x < first.x + first.width / 2 && preview.x + preview.width < x, "only c1 is framed");
   await page.mouse.up();
   await eventually.equal(() => page.locator(".tree-divide").count(), 1);
-  await page.click(".heal-wall");
+  await page.click("#verb-partition:has-text('Heal')");
   assert.deepEqual((await frame(page)).faults, []);
   await page.done();
 });
@@ -140,106 +137,14 @@ test("six entries fit a low window, and a selection shows its state and moves no
   await page.click(".actor:has(.crown) .body");
   await eventually.equal(() => page.locator(".next-mark[title]:visible").count(), 4, "a selected leader shows its nextIndex");
   assert.deepEqual(await boxes(), before);
-  await page.click(handle("s2"));
-  await page.click("#split-vote");
+  await page.keyboard.press("Escape");
+  await pressInDock(page, "#verb-split-vote");
   await reads(page, "are forced to time out");
-  await page.click("#do-menu");
+  await page.click(handle("s2"));
+  await choose(page, "dock-more", "menu");
   await page.click("dialog >> text=Details");
   await page.waitForSelector("dialog >> text=Votes needed");
   assert.deepEqual(await axe(page), []);
-  await page.done();
-});
-
-test("Figure 7 goes from the dialog to a link, and fits whole", async () => {
-  const page = await open({ size: LOW });
-  await openGiven(page);
-  await page.waitForSelector("#given-text:focus");
-  await page.keyboard.type("S1: 1 1\n1112");
-  await page.waitForSelector('#given-result:has-text("Line 2")');
-  assert.equal(await page.inputValue("#given-text"), "S1: 1 1\n1112");
-  await page.click('button:text("Figure 7")');
-  await page.waitForSelector('#given-result:has-text("s1, s2, s4 and s5 can win")');
-  assert.deepEqual(await axe(page), []);
-  await page.click("#given-hide");
-  await page.click('button:text("Start, paused")');
-  await reads(page, "time it out");
-
-  await page.goto(synod.server.url + (await api(page).link(true)));
-  await page.reload();
-  await isReady(page);
-  assert.equal((await api(page).state()).at_us, 0);
-  await eventually.equal(() => page.locator(".logs .cell.is-given").count(), 64);
-  assert.equal(await page.locator(".log-index").nth(12).textContent(), "13");
-  const overflow = (logs) => [logs.scrollWidth - logs.clientWidth, logs.scrollHeight - logs.clientHeight];
-  assert.deepEqual(await page.$eval(".logs", overflow), [0, 0]);
-  await openGiven(page);
-  await page.waitForSelector(".given-preview");
-  assert.equal(await page.locator(".given-answers, [data-fate], #given-verdict, #given-show-how").count(), 0, "the answers are still hidden");
-  await page.keyboard.press("Escape");
-  await page.setViewportSize({ width: 390, height: 844 });
-  await eventually.equal(() => page.locator(".log-index").count(), 12);
-  assert.equal(await page.locator(".log-index").first().textContent(), "1");
-  await page.done();
-});
-
-test("typed states get a verdict, and Show how plays to them", async () => {
-  const page = await open({ size: LOW });
-  await openGiven(page);
-  await page.waitForSelector("#given-text:focus");
-  await page.keyboard.type("1\n2\n3");
-  await page.waitForSelector("#given-verdict.is-impossible");
-  assert.ok(await page.isEnabled('button:text("Start anyway")'));
-  await page.keyboard.press("Backspace");
-  await page.keyboard.type("2 3");
-  await page.click("#given-show-how");
-  for (const caption of ["All logs are empty", "wins term 1", "wins term 2"]) {
-    await reads(page, caption);
-    await jumpToPausePoint(page);
-  }
-  await reads(page, "wins term 3");
-  const terms = (rows) => rows.map((row) => [...row.querySelectorAll(".cell:not(.is-none)")].map((cell) => cell.textContent).join(" "));
-  assert.deepEqual(await page.$$eval(".log-row:not(.log-head)", terms), ["1", "2", "2 3"]);
-  await jumpToPausePoint(page);
-  await reads(page, "These are the given logs");
-
-  // Paxos's planner is in one part of the page, and its model in another.
-  await page.goto(`${synod.server.url}#play=paxos`);
-  await reads(page, "Paxos");
-  await openGiven(page);
-  await page.fill("#given-text", "1 x\n2 x\n3 y");
-  await page.waitForSelector('#given-reason:has-text("1.2")');
-  await page.done();
-});
-
-test("an entry at risk has a reason, and Show how overwrites it", async () => {
-  const page = await open({ size: LOW });
-  await openGiven(page);
-  await page.click('button:text("Figure 8(c)")');
-  await page.press('[aria-label="Entry 2 of term 2: at risk"][tabindex="0"]', "Enter");
-  await page.waitForSelector('#given-fate:has-text("s5 can win and overwrite it")');
-  await page.click('button:text("Show how it is overwritten")');
-  await reads(page, "Watch entry 2 of term 2");
-  await jumpToPausePoint(page);
-  await reads(page, "s5 wins term 5");
-  await page.done();
-});
-
-test("typed logs survive a double click, Escape, an example and Back", async () => {
-  const page = await open({ size: LOW });
-  await openGiven(page);
-  await page.waitForSelector("#given-text:focus");
-  await page.mouse.down({ clickCount: 2 });
-  await page.mouse.up({ clickCount: 2 });
-  await page.keyboard.type("1, 1");
-  await page.click("#given-yes");
-  await page.keyboard.press("Escape");
-  await openGiven(page);
-  await page.click('button:text("Figure 7")');
-  await page.click("#given-own");
-  assert.equal(await page.inputValue("#given-text"), "s1: 1\ns2: 1");
-  await page.goBack();
-  await page.waitForSelector("dialog", { state: "detached" });
-  assert.ok(await page.isVisible(".is-playground"));
   await page.done();
 });
 
@@ -252,7 +157,7 @@ test("a low window has large servers, and PBFT its figure beside them", async ()
   }
   const [stage, figure] = await Promise.all([".stage-room", ".sequence"].map((part) => page.locator(part).boundingBox()));
   assert.ok(stage.x + stage.width <= figure.x + 1);
-  await page.click("#show-cluster");
+  await page.click("#do-sequence");
   await page.waitForSelector(".key-table .grid");
   await page.done();
 });
@@ -265,7 +170,7 @@ test("Enter sends a client's value, and Write takes the typing of a leader", asy
   await reads(page, "c1 asks to write");
   await page.click(handle("s1"));
   await page.waitForSelector('#verb-crash:has-text("s1")');
-  await page.click('.selection-buttons button:text("Write")');
+  await page.click("#verb-put");
   await page.keyboard.type("x=5");
   assert.deepEqual([await page.inputValue("#verb-text"), (await frame(page)).faults], ["x=5", []]);
   await page.done();
@@ -288,28 +193,20 @@ test("Show me lights each button, pauses on its answer, and a reload keeps the e
   await page.click("#do-undo");
   await page.waitForSelector('.stage .role:has-text("Byzantine")', { state: "detached" });
   assert.equal(await page.locator(".is-lit, #answer").count(), 0);
-  await page.click("#next-experiment");
+  await page.click("#try-button");
+  await page.click("#try-view-change");
   await page.reload();
   await isReady(page);
-  await page.waitForSelector('#next-experiment:has-text("Try 3 of 5")');
+  await page.waitForSelector('.experiment:has-text("Who takes over?")');
   await page.done();
 });
 
-test("a selection leaves the view switch in place, and a phone cuts no caption", async () => {
-  for (const size of [LOW, SIZES.phone]) {
-    const page = await open({ hash: "play=zookeeper", size });
-    const before = await page.locator(".arrangements").boundingBox();
-    await page.click(handle("c2"));
-    await page.waitForSelector("#verb-crash");
-    assert.deepEqual(await page.locator(".arrangements").boundingBox(), before);
-    if (size === SIZES.phone) {
-      const overflow = await page.$eval(".caption-row", (row) => {
-        const line = row.querySelector(".small-line");
-        line.append(" A sentence of many words ends on its result.".repeat(3));
-        return [line, row].map((part) => part.scrollHeight - part.clientHeight);
-      });
-      assert.deepEqual(overflow, [0, 0]);
-    }
-    await page.done();
-  }
+test("a phone cuts no caption", async () => {
+  const page = await open({ hash: "play=zookeeper", size: SIZES.phone });
+  const overflow = await page.$eval(".caption-row", (row) => {
+    row.querySelector(".small-line").append(" A sentence of many words ends on its result.".repeat(3));
+    return [row.scrollWidth - row.clientWidth, row.scrollHeight - row.clientHeight];
+  });
+  assert.deepEqual(overflow, [0, 0]);
+  await page.done();
 });

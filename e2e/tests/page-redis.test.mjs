@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { openTab } from "../lib/controls.mjs";
+import { openTab, pressInDock } from "../lib/controls.mjs";
 import { handle, node, openScenario, shown } from "../lib/nodes.mjs";
 import { arrive } from "../lib/scenarios.mjs";
 import { SIZES, api, axe, start, variants } from "../lib/synod.mjs";
@@ -62,15 +62,15 @@ test("the TTL bar drains with simulated time, also between events", async () => 
   await page.done();
 });
 
-test("two clicks or taps pause a client, and two more make a clock jump", async () => {
+test("the dock pauses a client, and makes a clock jump, by mouse and by finger", async () => {
   for (const [press, options] of [["click", {}], ["tap", { size: SIZES.phone, touch: true }]]) {
     const page = await opened("redlock-clock-jump", 500_000, options);
     await eventually.match(shown(page, "c1"), /[3-5] locks.*\d\.\d s/);
     await page[press](`${handle("c1")} .body`);
-    await page[press]("#verb-pause-node");
+    await pressInDock(page, "#verb-pause");
     await eventually.match(shown(page, "c1"), /paused/);
     await page[press](handle("s2"));
-    await page[press]("#verb-jump-clock");
+    await page[press]("#verb-jump");
     await api(page).seek(900_000);
     await eventually.match(shown(page, "s2"), /lock is free/);
     await eventually.match(shown(page, "s2"), /clock \+10 s/);

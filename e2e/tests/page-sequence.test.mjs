@@ -51,7 +51,7 @@ test("scenarios and links choose the view, which changes nothing in the run", as
 
 test("another system and a comparison have a diagram", async () => {
   const page = await synod.openPage();
-  await page.click("#show-sequence");
+  await page.click("#do-sequence");
   await openTab(page, "settings");
   const systems = await page.locator("#system-field option").evaluateAll((all) => all.map((it) => it.value));
   // `crates/systems/catalog/tests/conformance/diagrams.rs` checks the diagram of every system.
@@ -62,7 +62,7 @@ test("another system and a comparison have a diagram", async () => {
     await eventually.ok(async () => (await events(page)).some((it) => it.endsWith(": delivered.")), system);
   }
   await page.keyboard.press("g");
-  await page.fill("#gallery-filter", "Raft vs. Multi-Paxos");
+  await page.fill("#search", "Raft vs. Multi-Paxos");
   await page.click(".gallery-card");
   await eventually.equal(() => page.locator(".sequence canvas").count(), 2);
   await page.done();

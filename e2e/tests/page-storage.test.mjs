@@ -3,7 +3,6 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { after, before, test } from "node:test";
-import { openExercises } from "../lib/controls.mjs";
 import { place } from "../lib/decks.mjs";
 import { betweenFrames } from "../lib/playback.mjs";
 import { restart } from "../lib/reuse.mjs";
@@ -109,8 +108,10 @@ test("a typed scenario stays a draft as typed, whatever is on screen", async () 
   assert.deepEqual(await draft(page), [TYPED, false], "after a reload");
   await page.keyboard.press("g");
   await page.click(".gallery-card:visible >> nth=0");
-  await page.waitForSelector("dialog", { state: "detached" });
+  await page.waitForSelector(".learn", { state: "detached" });
   assert.deepEqual(await draft(page), [TYPED, true], "after another scenario");
+  await page.goBack();
+  await page.waitForSelector(".learn");
   await page.goBack();
   await eventually.equal(() => page.title(), "My own run · Synod");
   assert.deepEqual(await draft(page), [TYPED, false], "after Back");
@@ -156,10 +157,7 @@ const REPLACEMENTS = {
   },
   "a file": (page) => page.setInputFiles("#file-field", { name: "run.toml", mimeType: "text/plain", buffer: Buffer.from('system = "etcd"') }),
   "a deck": (page) => page.setInputFiles("#file-field", { name: "deck.toml", mimeType: "text/plain", buffer: Buffer.from('deck = 1\n[[slide]]\nscenario = "duel"') }),
-  "an exercise": async (page) => {
-    await openExercises(page);
-    await page.click("#exercise-raft");
-  },
+  "an exercise": (page) => page.evaluate(() => (location.hash = "exercise=raft")),
   "a new seed": (page) => page.keyboard.press("Shift+F4"),
   "the end of the comparison": (page) => page.dispatchEvent("#do-alone", "click"),
 };

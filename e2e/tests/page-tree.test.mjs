@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { inMenu } from "../lib/controls.mjs";
+import { inMenu, pressInDock } from "../lib/controls.mjs";
 import { jumpToPausePoint } from "../lib/playback.mjs";
 import { recorded } from "../lib/scenarios.mjs";
 import { SIZES, api, axe, screenshot, start, variants } from "../lib/synod.mjs";
@@ -66,12 +66,12 @@ test("the servers move when they open out into the cluster", async () => {
   await page.done();
 });
 
-test("one click makes the leader resign, one key adds it again, and its menu isolates it", async () => {
+test("the dock makes the leader resign, one key adds it again, and its menu isolates it", async () => {
   const page = await election(LED_US);
-  await page.getByRole("button", { name: "Resign c2" }).click();
+  await pressInDock(page, "#verb-leave");
   await api(page).seek(LED_US + 3e5);
   await eventually.deepEqual(roles(page), ["crashed", "Released", "Leading", "Waiting", "Waiting"]);
-  await page.getByRole("button", { name: "Add candidate c2" }).press("Enter");
+  await page.getByRole("button", { name: "Add candidate" }).press("Enter");
   await api(page).seek(LED_US + 6e5);
   await eventually.deepEqual(roles(page), ["crashed", "Waiting", "Leading", "Waiting", "Waiting"]);
   await eventually.deepEqual(fromLeft(page, ".actor.is-client .name"), ["c1", "c3", "c4", "c5", "c2"]);

@@ -1,8 +1,8 @@
 // Each form of the page is filled in and sent by keys alone. `fill` sends no keys, so it cannot show that a field loses
 // the focus while it is typed into, or that a letter runs its shortcut.
 //
-// Other files type into a client's command line (`page-line`), the verbs of a playground and a talk's title
-// (`page-unsteady`), and the code editor (`page-editor`).
+// Other files type into a client's command line (`page-command-line`), the verbs of a playground and a talk's title
+// (`page-unsteady`), and the code editor (`page-code-editor`).
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -161,22 +161,22 @@ test("an experiment runs on a typed network", async () => {
   await page.done();
 });
 
-test("a bad link's notice, the gallery's search and its link field each open what is typed", async () => {
+test("a bad link's notice, the search of Learn and its link field each open what is typed", async () => {
   const page = await synod.openPage({ hash: "s=1.AFYB" });
   await page.focus("#notice-link");
   await type(page, "#scenario=split-vote{Enter}");
   await eventually.match(() => page.title(), /^Split vote/);
   assert.equal(await page.locator(".bad-link").count(), 0);
 
-  await openDialog(page, "g");
+  await page.keyboard.press("g");
+  await page.waitForSelector("#search:focus");
   await type(page, "figure 8{Enter}");
-  await closed(page);
   await eventually.match(() => page.title(), /figure 8/i);
 
-  await openDialog(page, "g");
+  await page.keyboard.press("g");
+  await page.waitForSelector("#search:focus");
   await page.focus("#dialog-link");
   await type(page, "#scenario=leader-crash{Enter}");
-  await closed(page);
   await eventually.match(() => page.title(), /^Leader crash/);
   await page.done();
 });

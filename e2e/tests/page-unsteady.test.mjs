@@ -40,7 +40,7 @@ test("a double click on a label selects its node, and one on Crash only crashes 
   await page.dblclick("#verb-crash");
   assert.deepEqual(await faults(page), ["s1 is down"]);
 
-  await page.focus("#verb-crash");
+  await page.focus("#verb-restart");
   await page.keyboard.down("Enter");
   await page.keyboard.down("Enter");
   await page.keyboard.up("Enter");
@@ -140,7 +140,7 @@ test("keys do what is expected after a click on a list or a slider", async () =>
   await page.focus(".speeds");
   await page.keyboard.press("Space");
   assert.equal(await isPlaying(page), false);
-  await page.click("#cluster-fold");
+  await page.click("#set-up-button");
   await page.click("#cluster-latency");
   const dragged = Number(await page.inputValue("#cluster-latency"));
   await page.keyboard.press("ArrowLeft");
@@ -192,11 +192,11 @@ test("the editors of talks and code take the focus", async () => {
   }
 });
 
-test("Cluster never covers the focus, and at 400% zoom the page scrolls", async () => {
+test("Set up never covers the focus, and at 400% zoom the page scrolls", async () => {
   const page = await open({ size: SIZES.tablet });
   assert.ok(await page.locator(".playgrounds").evaluate((tabs) => tabs.scrollWidth <= tabs.clientWidth));
   for (const key of ["Escape", "Shift+Tab"]) {
-    await page.press("#cluster-fold", "Enter");
+    await page.press("#set-up-button", "Enter");
     assert.ok(await page.isVisible("#cluster-latency"));
     await page.keyboard.press(key);
     assert.ok(!(await page.isVisible("#cluster-latency")), key);

@@ -6,7 +6,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { choose, openExercises } from "../lib/controls.mjs";
+import { choose, openExercises, openSetUp } from "../lib/controls.mjs";
 import { place } from "../lib/decks.mjs";
 import { api, hasStarted, isReady, start } from "../lib/synod.mjs";
 import { pick } from "../lib/tier.mjs";
@@ -291,6 +291,7 @@ test("the link in an embed of 4b165c9d lets the arrows move between stops", asyn
 
 test("the logs that were being typed in 7d0a0f5b are still in the dialog", async () => {
   const page = await openReleased(RELEASE_7D0A0F5B.givenDraft);
+  await openSetUp(page);
   await page.click("#do-given");
   assert.equal(await page.inputValue("#given-text"), "S1: 1 1 2\nS2: 1 1\nS3: 1");
   await page.done();
@@ -300,6 +301,7 @@ test("the given logs and the hidden answer that 20e97747 stored open whole", asy
   const { givenLogs } = RELEASE_20E97747;
   const page = await openReleased({ ...givenLogs, hash: "" });
   assert.equal(await api(page).digest(), givenLogs.digest);
+  await openSetUp(page);
   await page.click("#do-given");
   assert.equal(await page.inputValue("#given-text"), "s1: 1 1 2\ns2: 1\ns3: -");
   assert.equal(await page.innerText("#given-hide"), "Show the answers");

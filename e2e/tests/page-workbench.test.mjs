@@ -96,7 +96,7 @@ async function solveAndShare(t, url) {
   assert.match(await page.innerText(".step-tab[aria-current]"), /Election/);
 }
 
-// `page-editor` and `page-lessons` also run checks on the site.
+// `page-code-editor` and `page-lessons` also run checks on the site.
 for (const place of pick(["offline in synod.html"], ["offline in synod.html", "on the site"])) {
   test(`an exercise goes from its starter to a shared solution, ${place}`, (t) =>
     solveAndShare(t, place === "on the site" ? synod.server.url : ON_DISK));

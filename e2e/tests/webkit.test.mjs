@@ -87,12 +87,13 @@ test("in a playground, a click on a client and one on Write get a reply", { skip
   await page.waitForFunction(() => document.querySelector(".is-playground") !== null);
   await page.clickAt(await point('.handle[aria-label^="c1,"]'));
   await page.waitForFunction(() => document.querySelector("#verb-text") !== null);
-  await page.clickAt(await point(".verb-form .primary"));
+  await page.clickAt(await point("#verb-put"));
   await page.waitForFunction(() => window.synod.state().frame.can_undo);
   await api(page).seek((await api(page).state()).at_us + 1_000_000);
   await page.waitForFunction(() => document.querySelector(".narration").textContent.includes("has written x = 7"));
   // While a client is selected, letters go to its field.
   await page.clickAt(await point('.handle[aria-label^="s2,"]'));
+  await page.waitForFunction(() => document.querySelector("#verb-text") === null);
   await page.press("c");
   await eventually.equal(zoom, 1);
 });

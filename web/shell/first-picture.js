@@ -49,6 +49,7 @@
  * @property {(name: string, ...children: (Node | string)[]) => HTMLElement} create
  * @property {(name: string, href: string, ...children: (Node | string)[]) => HTMLElement} link
  * @property {(twin: string, classes: string, label: string, onPress?: () => void) => HTMLElement} button
+ * @property {(twin: string, classes: string, icon: string, label: string) => HTMLElement} iconButton
  * @property {(title: string, buttons: HTMLElement[]) => HTMLElement} header
  * @property {(file: FirstFile, colour: string) => string} themed
  * @property {(file: FirstFile, svg: string) => Element} drawing
@@ -76,10 +77,7 @@
   const PLACES = { deck: ["slide", "stop", "pause"], scenario: ["stop"], play: [] };
   const KINDS = Object.keys(PLACES);
   /** The width of the picture in the window for which it is drawn. */
-  const WIDE_ROOM = 1160;
-  const LOGO = `<svg xmlns="http://www.w3.org/2000/svg" class="logo" width="22" height="22" aria-hidden="true">
-    <circle cx="11" cy="11" r="8.2" class="logo-ring"/><circle cx="11" cy="2.8" r="2.1" class="logo-node"/>
-    <circle cx="18.1" cy="15.1" r="2.1" class="logo-node"/><circle cx="3.9" cy="15.1" r="2.6" class="logo-leader"/></svg>`;
+  const WIDE_ROOM = 1280;
   const root = document.documentElement;
   const isEmbedded = window.parent !== window;
   /** The id of the live button that the user has asked for. */
@@ -123,6 +121,13 @@
     const element = create(["button.button", classes].filter(Boolean).join("."), label);
     element.dataset.twin = twin;
     element.addEventListener("click", () => (onPress && isWaiting() ? onPress() : waitFor(twin)));
+    return element;
+  };
+
+  /** @type {FirstKit["iconButton"]} */
+  const iconButton = (twin, classes, icon, label) => {
+    const element = button(twin, classes, "");
+    element.append(create(`i.icon.icon-${icon}`), create("span.label", label));
     return element;
   };
 
@@ -191,21 +196,26 @@
     return element;
   };
 
+  /** The picture of a card: see `catalog::home`. */
+  const emblem = (/** @type {string} */ paths) => {
+    const body = paths.replace(/^(.*): (.*)$/gm, '<path class="$1" d="$2"/>');
+    return create("div.emblem", parse(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 220 120" aria-hidden="true">${body}</svg>`));
+  };
+
   /** @type {(file: FirstFile, home: NonNullable<FirstFile["home"]>) => Node[]} */
   const homeContent = (file, { heading, summary, lesson, cards }) => [
     create("div.home-text", create("h1", ...heading.map((line) => create("span", line))), create("p", summary)),
     create(
       "div.home-actions",
-      button("home-crash", "large.primary", "Crash the leader"),
-      link("a.button.large", lesson, "Start the first lesson"),
-      link("a.button.large", "#play=raft", "Playground"),
+      iconButton("home-crash", "large.primary", "zap", "Crash the leader"),
+      stored("synod.latest") ? button("home-lesson", "large", "Continue learning") : link("a.button.large", lesson, "Start the first lesson"),
     ),
     create("p.home-hint", "The cluster starts in a moment."),
     picture(file, file.moments[0]),
     create(
       "ul.home-cards",
-      ...cards.map(([href, question, subject]) =>
-        create("li", link("a.home-card", href, create("div.home-preview"), create("b", question), create("span", subject))),
+      ...cards.map(([href, question, subject, paths]) =>
+        create("li", link("a.home-card", href, emblem(paths), create("b", question), create("span", subject))),
       ),
     ),
     /** @type {HTMLTemplateElement} */ (document.getElementById("home-footer")).content.cloneNode(true),
@@ -213,7 +223,7 @@
 
   /** @type {(title: string, buttons: HTMLElement[]) => HTMLElement} */
   const header = (title, buttons) => {
-    const mark = link("a.mark", "#", parse(LOGO), create("span.mark-name", "Synod"));
+    const mark = link("a.mark", "#", create("i.icon.logo"), create("span.mark-name", "Synod"));
     mark.setAttribute("aria-label", "Synod: home page");
     return create("header.header", mark, create("div.crumb", create("span.crumb-title", title)), create("nav.header-buttons", ...buttons));
   };
@@ -221,10 +231,9 @@
   /** @type {(file: FirstFile, home: NonNullable<FirstFile["home"]>) => HTMLElement} */
   const homePage = (file, home) => {
     const buttons = [
-      button("do-lessons", "quiet", "Lessons"),
-      button("do-gallery", "quiet", "Scenarios"),
-      button("do-exercises", "quiet", "Exercises"),
-      button("tools-button", "quiet.has-arrow.wide-only", "Tools"),
+      link("a.button.quiet.to-playground", "#play=raft", "Playground"),
+      iconButton("do-lessons", "quiet", "graduation-cap", "Learn"),
+      iconButton("tools-button", "quiet.is-bare", "ellipsis", "Tools"),
     ];
     return create("div.page.first-page.is-home", header("", buttons), create("div.main", ...homeContent(file, home)));
   };
@@ -284,7 +293,7 @@
       if (file.home) {
         mount(homePage(file, file.home));
       } else {
-        const kit = { create, link, button, header, themed, drawing, picture, mount, load, waitFor, showProgress, isWaiting, stored };
+        const kit = { create, link, button, iconButton, header, themed, drawing, picture, mount, load, waitFor, showProgress, isWaiting, stored };
         stepper?.open({ ...kit, isEmbedded, signal }, file, parameters);
       }
     }

@@ -183,6 +183,7 @@ class Reader {
     const content = file.card ? cardContent(kit, file, file.card) : runContent(kit, file, step, picked);
     const buttons = [kit.link("a.button.quiet.to-playground", file.playgroundLink ?? "", "Playground"), ...headerButtons(kit)];
     const header = kit.header(file.title ?? "", buttons);
+    header.querySelector(".crumb")?.after(viewButtons(kit, file));
     if (file.number) {
       header.querySelector(".crumb")?.append(kit.button("do-overview", "small.slide-counter", file.number));
     }
@@ -214,8 +215,8 @@ class Reader {
     } else if (step.needsProgram && this.#file.next) {
       offers.append(button("do-next-slide", "", "Next slide", () => this.#forward()));
     }
-    const back = button("do-previous-pause-point", "bar-back", "", () => this.#back());
-    back.append(create("span", "‹"), create("span.bar-label", "Back"));
+    const back = button("do-previous-pause-point", "quiet.bar-back", "", () => this.#back());
+    back.append(create("i.icon.icon-chevron-left"), create("span.bar-label", "Back"));
     back.setAttribute("aria-label", "Back");
     const onward = step.needsProgram ? undefined : () => this.#forward();
     const main = button("do-continue", "large.primary.bar-main", step.button, onward);
@@ -257,14 +258,23 @@ class Reader {
 }
 
 /** @type {(kit: FirstKit) => HTMLElement[]} */
-function headerButtons({ button }) {
+function headerButtons({ iconButton }) {
   return [
-    button("do-lessons", "quiet.wide-only", "Lessons"),
-    button("tools-button", "quiet.has-arrow.wide-only", "Tools"),
-    button("do-present", "quiet.wide-only", "Present"),
-    button("do-details", "is-framed.wide-only", "Details"),
-    button("do-share", "is-framed", "Share"),
+    iconButton("do-lessons", "quiet", "graduation-cap", "Learn"),
+    iconButton("do-present", "quiet.wide-only", "presentation", "Present"),
+    iconButton("do-share", "", "share-2", "Share"),
+    iconButton("tools-button", "quiet.is-bare", "ellipsis", "Tools"),
   ];
+}
+
+/** @type {(kit: FirstKit, file: FirstFile) => HTMLElement} */
+function viewButtons({ create, iconButton }, file) {
+  const views = file.card ? [] : [iconButton("do-sequence", "quiet", "columns-3", "Sequence")];
+  // A user's own code has no rules to show.
+  if (!file.card && !file.parts?.includes("engine")) {
+    views.push(iconButton("do-algorithm", "quiet", "scroll-text", "Rules"));
+  }
+  return create("div.view-buttons", ...views, iconButton("do-details", "quiet", "panel-right", "Details"));
 }
 
 /** @type {(kit: FirstKit, step: FirstStep) => HTMLElement[]} */
@@ -382,9 +392,12 @@ function playgroundPage(kit, file, { system, tabs, about, status }) {
   const { create } = kit;
   const header = kit.header(file.title ?? "", headerButtons(kit));
   const links = tabs.map(([href, title]) => (title === system ? create("b", title) : kit.link("a", href, title)));
-  header.querySelector(".crumb")?.after(create("nav.playgrounds", ...links));
-  const caption = create("div.caption-row", create("div.narration", create("p.small-line", about), create("p.headline", status)));
+  const menu = kit.button("playgrounds-button", "", system);
+  menu.append(create("i.icon.icon-chevron-down"));
+  header.querySelector(".crumb")?.after(menu, Object.assign(create("nav.playgrounds", ...links), { popover: "auto" }));
+  const narration = create("div.narration", create("p.headline", status), create("p.small-line", about));
+  const caption = create("div.caption-row", narration, viewButtons(kit, file));
   const main = create("div.main", caption, kit.picture(file, file.moments[0]));
-  const bar = create("div.playground-bar", create("div.playground-state", create("p.bar-hint", "The cluster starts in a moment.")));
+  const bar = create("div.playground-bar", create("div.experiment", create("p.bar-hint", "The cluster starts in a moment.")));
   return create("div.page.first-page.is-player.is-playground", ...(kit.isEmbedded ? [] : [header]), main, bar);
 }

@@ -31,6 +31,7 @@ mod held_actions;
 mod history;
 mod key_metrics;
 mod keys;
+mod learn;
 mod loading;
 mod old_storage;
 mod page_actions;
@@ -58,6 +59,7 @@ pub(crate) use self::loading::when_ready;
 pub(crate) use self::old_storage::convert as convert_old_storage;
 use self::preferences::Preferences;
 use crate::features::deck::{notes, progress};
+use crate::features::dock::DockCache;
 use crate::features::drawer::SYSTEM_FIELD;
 use crate::features::home::TITLE;
 use crate::features::playground::show::Turn;
@@ -144,6 +146,7 @@ pub(crate) struct App {
     dialogs: Dialogs,
     presenter: Presenter,
     whiteboard: Whiteboard,
+    dock: DockCache,
     pointer: Pointer,
     notice: Option<Notice>,
     preferences: Preferences,
@@ -174,6 +177,7 @@ impl Component for App {
             dialogs: Dialogs::load(),
             presenter: Presenter::default(),
             whiteboard: Whiteboard::default(),
+            dock: DockCache::default(),
             pointer: Pointer::default(),
             notice: None,
             preferences,
@@ -190,7 +194,7 @@ impl Component for App {
             ctx.link().send_message(Msg::Intent(Intent::of(ViewAction::Details)));
         }
         if Presenter::had_speaker_window()
-            && !app.workspace.is_home
+            && app.workspace.shows_player()
             && !app.workspace.environment.is_embedded()
         {
             ctx.link().send_message(Msg::Intent(Intent::of(PageAction::Speaker)));
@@ -270,12 +274,7 @@ impl App {
             }
             Msg::Pointer(input) => return self.dispatch_pointer(input, fx),
             Msg::Gesture(gesture) => (controls::loaded().route_gesture)(self, gesture, fx),
-            Msg::ApiCall(request, reply) => {
-                workspace.leave_home(fx);
-                (player_part::loaded().handle_api_call)(self, request, reply, fx);
-                // A script may open any number of runs, which must not fill the user's history.
-                self.workspace.replaced = None;
-            }
+            Msg::ApiCall(request, reply) => self.receive_call(request, reply, fx),
             Msg::Frame(times) => {
                 let frame = browser.frames.start(times, PLAY_BUDGET_MS);
                 // The previous layout is still valid here. Scrolling after a render would force one.
@@ -299,9 +298,9 @@ impl App {
             Msg::Navigated => return (player_part::loaded().navigate)(self, fx),
             Msg::StorageChanged => {
                 workspace.workbench.iter_mut().for_each(|it| it.reload_storage());
-                return dialogs.reload_drafts(fx)
-                    || workspace.pane().run.program().is_some()
-                    || workspace.has_own_talk();
+                let shows_code =
+                    workspace.pane().run.program().is_some() || workspace.learn.is_some();
+                return dialogs.reload_drafts(fx) || shows_code || workspace.has_own_talk();
             }
             Msg::WriteAddress => {
                 history.write_address(workspace);
@@ -335,6 +334,16 @@ impl App {
         true
     }
 
+    fn receive_call(&mut self, request: Request, reply: Reply, fx: &mut Effects) {
+        // A script that only waits leaves Learn on screen.
+        if self.workspace.learn.is_none() || !matches!(request, Request::Settled) {
+            self.workspace.leave_home(fx);
+        }
+        (player_part::loaded().handle_api_call)(self, request, reply, fx);
+        // A script may open any number of runs, which must not fill the user's history.
+        self.workspace.replaced = None;
+    }
+
     /// Adopts what the reader has done about a question before the program arrived. The address has
     /// only the stop.
     fn take_over_question(&mut self) {
@@ -361,9 +370,9 @@ impl App {
         self.history.navigate(&mut self.workspace, self.dialogs.open.as_ref(), fx)
     }
 
-    /// Printing cannot wait for a download. The home page is then printed as it is.
+    /// Printing cannot wait for a download. The home page is then printed as it is, as Learn always is.
     fn start_printing(&mut self, fx: &mut Effects) {
-        if let Some(part) = player_part::entries() {
+        if let Some(part) = player_part::entries().filter(|_| self.workspace.learn.is_none()) {
             (part.prepare_print)(self, fx);
         }
     }
@@ -397,8 +406,12 @@ impl App {
             self.history.push(&replaced, &mut self.workspace);
         }
         if fx.take_stale(Derived::Title) {
-            let title = format!("{} · Synod", self.workspace.title());
-            document::set_title(if self.workspace.is_home { TITLE } else { &title });
+            let title = match self.workspace.learn {
+                Some(_) => "Learn · Synod".to_owned(),
+                None if self.workspace.is_home => TITLE.to_owned(),
+                None => format!("{} · Synod", self.workspace.title()),
+            };
+            document::set_title(&title);
             // Once the user has chosen in the list, it no longer follows what is rendered.
             document::select_option(SYSTEM_FIELD, self.workspace.pane().run.system.name);
             if let Some(deck) = &self.workspace.deck {

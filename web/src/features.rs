@@ -2,6 +2,7 @@
 
 pub(crate) mod caption;
 pub(crate) mod deck;
+pub(crate) mod dock;
 pub(crate) mod drawer;
 pub(crate) mod faults;
 pub(crate) mod header;

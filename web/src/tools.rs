@@ -5,6 +5,7 @@
 
 pub(crate) mod dialogs;
 pub(crate) mod export;
+pub(crate) mod learn;
 pub(crate) mod presenter;
 mod shared_draft;
 pub(crate) mod slide_files;

@@ -18,6 +18,7 @@ mod embedding;
 mod history_entry;
 pub(crate) mod home;
 mod input;
+mod learn;
 mod links;
 mod off_script;
 mod open;
@@ -112,6 +113,8 @@ pub(crate) struct Workspace {
     pub(crate) view: ViewState,
     /// Whether the home page surrounds the run, in place of the player.
     pub(crate) is_home: bool,
+    /// The page Learn, if it covers the run or the home page.
+    pub(crate) learn: Option<learn::Learn>,
     pub(crate) strips: Strips,
     pub(crate) announcer: Announcer,
     pub(crate) environment: Environment,
@@ -191,10 +194,12 @@ impl Workspace {
         self.refresh_panels();
     }
 
-    /// Closes the first of these: the selection, the explanation, the lecture view, the drawer.
+    /// Closes the first of these: Learn, the selection, the explanation, the lecture view, the drawer.
     pub(crate) fn escape(&mut self, fx: &mut Effects) {
         let pane = &mut self.session.runs.active;
-        if pane.has_selection() {
+        if self.learn.is_some() {
+            self.close_learn(fx);
+        } else if pane.has_selection() {
             self.view.select(None, pane, fx);
         } else if self.view.explanation.content.is_some() {
             self.view.explanation.toggle(&mut self.session, fx);
@@ -235,8 +240,17 @@ impl Workspace {
 
     /// Adapts the view and the player to what is open: the home page, a lecture or a playground.
     fn follow_mode(&mut self, fx: &mut Effects) {
-        if self.replaced.as_ref().is_some_and(|entry| entry.is_home) {
+        // What was opened from the home page or from Learn takes its place.
+        let is_left = |entry: &HistoryEntry| {
+            if self.learn.is_some() { entry.is_learn() } else { entry.is_home }
+        };
+        if self.replaced.as_ref().is_some_and(is_left) {
             self.leave_home(fx);
+        }
+        // The clients of the home page would only distract from its leader.
+        let window = &mut self.session.runs.active.window;
+        if std::mem::replace(&mut window.hides_clients, self.is_home) != self.is_home {
+            self.session.refresh(fx);
         }
         if fx.take_stale(Derived::Timeline) {
             self.choose_timeline(fx);

@@ -238,7 +238,7 @@ fn seek_restores_past_metrics() {
 }
 
 /// The faults in both runs of the comparison: a crash, and a partition that heals.
-/// `e2e/tests/page-pair.test.mjs` does the same in the page.
+/// `e2e/tests/page-comparisons.test.mjs` does the same in the page.
 const FAULTS: [(u64, &str); 4] = [
     (1_000_000, "crash s1"),
     (2_000_000, "restart s1"),

@@ -7,7 +7,6 @@
 use std::fs;
 use std::path::Path;
 
-use catalog::home::Preview;
 use expect_test::expect_file;
 use serde_json::Value;
 use system_api::SystemEntry;
@@ -17,8 +16,6 @@ use crate::common::{read_file, repo_path, synod};
 
 const HINT: &str = "see “Add a system” in CONTRIBUTING.md";
 const BUG_TABLE_HEAD: &str = "| `bug` | effect | needs | scenario |\n| --- | --- | --- | --- |\n";
-/// The size for which the pictures of the home page are laid out. A card scales them down.
-const CARD_SIZE: &str = "440x220";
 /// The seeds of `docs/results/fuzzing.md`.
 const SEEDS: &str = "0..2000";
 /// The seeds of the default tier.
@@ -65,20 +62,6 @@ fn system_pictures_are_current() {
         let arguments: Vec<_> = command.expect(&file).0.split(' ').skip(1).collect();
         let picture = synod(&arguments, "").assert_status(0).stdout;
         expect_file![repo_path(&format!("docs/systems/{file}"))].assert_eq(&picture);
-    }
-}
-
-#[test]
-#[ignore = "slow: lays out many pictures"]
-fn system_pictures_of_home_page_are_current() {
-    for card in &catalog::home::CARDS {
-        let Preview::Drawing { name, scenario, at, .. } = card.preview else { continue };
-        for theme in ["light", "dark"] {
-            let arguments = ["draw", scenario, "--at", at, "--size", CARD_SIZE, "--theme", theme];
-            let picture = synod(&arguments, "").assert_status(0).stdout;
-            let file = format!("crates/systems/catalog/pictures/{name}-{theme}.svg");
-            expect_file![repo_path(&file)].assert_eq(&picture);
-        }
     }
 }
 

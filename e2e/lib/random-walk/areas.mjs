@@ -3,7 +3,7 @@
 import { follow, press } from "./actions.mjs";
 import { EXERCISES, PLAYGROUNDS, SCRIPTS, SLIDES, TREES } from "./links.mjs";
 
-const DIALOG_KEYS = [..."aegloqruvw?", "Shift+E", "Shift+P", "Shift+X"];
+const DIALOG_KEYS = [..."aeloqruvw?", "Shift+E", "Shift+P", "Shift+X"];
 
 /**
  * For each area, the selector that shows it on screen, and the actions that usually lead there from anywhere.

@@ -33,7 +33,7 @@ impl App {
             && !self.passes_enter_to_field(&intent)
             && let Some(intent) = self.held_actions.admit(intent, &self.workspace.session.runs)
         {
-            let keeps_home_page = intent.keeps_home_page();
+            let (keeps_home, keeps_learn) = (intent.keeps_home_page(), intent.keeps_learn_page());
             if let Some(workbench) = &mut self.workspace.workbench
                 && intent.acts_on_run()
             {
@@ -47,6 +47,8 @@ impl App {
             if self.workspace.view.drawer.is_open != had_drawer && self.workspace.keeps_details() {
                 self.preferences.remember_details(self.workspace.view.drawer);
             }
+            // A link may have opened Learn just now.
+            let keeps_home_page = keeps_home || keeps_learn && self.workspace.learn.is_some();
             if !keeps_home_page && !self.dialogs.open.as_ref().is_some_and(Dialog::keeps_home_page)
             {
                 self.workspace.leave_home(fx);
@@ -104,6 +106,7 @@ impl App {
             Intent::Deck(intent) => workspace.handle_deck(&intent, fx),
             Intent::Workbench(intent) => _ = workspace.update_workbench(intent, fx),
             Intent::Dialog(intent) => dialogs.handle(intent, workspace, fx),
+            Intent::Search(query) => workspace.search(query, fx),
             Intent::Tool(intent) => {
                 dialogs.handle_tool(intent, workspace, preferences.export_theme(), fx);
             }
@@ -157,6 +160,7 @@ impl App {
                     self.begin_talk(fx);
                 }
             }
+            Action::Learn(action) => workspace.open_learn(action.shelf(), fx),
             Action::Page(action) => self.perform(action, fx),
         }
     }

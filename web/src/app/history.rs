@@ -8,7 +8,7 @@
 //! Whatever replaces the open runs starts a new entry, so Back returns to them. Playing, faults,
 //! edits of code and the slides of a deck stay within one entry.
 //!
-//! Lessons, Share and the like add a copy of the entry, so that Back closes them. No script can remove
+//! The glossary, Share and the like add a copy of the entry, so that Back closes them. No script can remove
 //! an entry, so the copy stays until the next entry replaces it, and Back passes over it.
 
 use catalog::links::Link;
@@ -44,6 +44,8 @@ pub(crate) struct History {
     is_restoring: bool,
     /// Whether this is the copy for a dialog.
     is_for_dialog: bool,
+    /// If this is Learn, the id of the entry whose run waits behind it.
+    covered: Option<String>,
 }
 
 impl History {
@@ -56,8 +58,15 @@ impl History {
         let id = id.unwrap_or_else(new_id);
         let address = AddressBar::claim(&id);
         let is_for_dialog = address::is_dialog_entry();
-        let history =
-            Self { id, address, timer: None, on_timer, is_restoring: true, is_for_dialog };
+        let history = Self {
+            id,
+            address,
+            timer: None,
+            on_timer,
+            is_restoring: true,
+            is_for_dialog,
+            covered: None,
+        };
         history.mark_current();
         history
     }
@@ -92,7 +101,9 @@ impl History {
         self.store(replaced);
         let id = new_id();
         if self.address.push(&replaced.address, &id, &current.address) {
-            *self = Self { is_restoring: false, ..Self::new(Some(id), self.on_timer.clone()) };
+            let covered = workspace.learn.is_some().then(|| self.id.clone());
+            *self =
+                Self { is_restoring: false, covered, ..Self::new(Some(id), self.on_timer.clone()) };
         }
     }
 
@@ -118,7 +129,7 @@ impl History {
     /// Schedules a write of the address if the run is at rest at a new position.
     pub(super) fn sync(&mut self, workspace: &Workspace) {
         self.is_restoring = false;
-        if !workspace.is_home
+        if workspace.shows_player()
             && !workspace.session.is_busy()
             && self.address.last_written() != Some(workspace.address_key())
         {
@@ -144,6 +155,12 @@ impl History {
     /// Saves the run and writes the address at once.
     pub(super) fn flush(&mut self, workspace: &mut Workspace) {
         self.save(workspace);
+        if let Some(learn) = &workspace.learn {
+            if !address::is_embedded() {
+                self.address.write(learn.shelf.link(), workspace.address_key());
+            }
+            return;
+        }
         if workspace.is_home {
             // Its address stays bare, so that a copy of it opens the home page too.
             return;
@@ -154,7 +171,8 @@ impl History {
     }
 
     fn save(&self, workspace: &mut Workspace) {
-        if shell::has_failed() {
+        // A frame has only one entry, which keeps the run.
+        if shell::has_failed() || workspace.learn.is_some() && address::is_embedded() {
             return;
         }
         // The page may have been restored from the back/forward cache.
@@ -194,10 +212,20 @@ impl History {
             return false;
         }
         self.save(workspace);
-        *self = Self::new(id, self.on_timer.clone());
-        workspace.leave_home(fx);
-        workspace.replaced = None;
-        match destination() {
+        let left = std::mem::replace(self, Self::new(id, self.on_timer.clone()));
+        // The run behind Learn has more than its entry: a selection, Redo, branches and chaos.
+        if workspace.learn.is_some() && left.covered.as_ref() == Some(&self.id) {
+            workspace.uncover(fx);
+            return true;
+        }
+        let destination = destination();
+        if destination.as_ref().is_some_and(Destination::is_learn) {
+            self.covered = if workspace.learn.is_some() { left.covered } else { Some(left.id) };
+        } else {
+            workspace.leave_home(fx);
+            workspace.replaced = None;
+        }
+        match destination {
             Some(Destination::Home) => workspace.open_home(fx),
             Some(Destination::Entry(entry)) => workspace.restore(&entry, fx),
             Some(Destination::Link(link)) => match workspace.follow_link(&link, fx) {

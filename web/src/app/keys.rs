@@ -4,7 +4,7 @@ use yew::Callback;
 use yew::html::Scope;
 
 use super::{App, Msg};
-use crate::features::faults::selection::REQUEST_FIELD;
+use crate::features::faults::REQUEST_FIELD;
 use crate::features::questions::view::Choices;
 use crate::ports::document;
 use crate::ports::keyboard::{Focus, KeyPress};
@@ -75,6 +75,13 @@ impl App {
 
 /// Adapts the intent of a key to the state of the page. `None` leaves the key to the browser.
 fn in_context(intent: Intent, workspace: &Workspace, dialog: Option<&Dialog>) -> Option<Intent> {
+    // The keys of the run are left to the browser, which scrolls with some of them.
+    if workspace.learn.is_some() {
+        let is_for_page = intent.keeps_home_page()
+            && intent != Intent::of(PlaybackAction::PlayPause)
+            || intent == Intent::of(DialogAction::Help);
+        return (is_for_page && dialog.is_none()).then_some(intent);
+    }
     let has_deck = workspace.deck.is_some();
     let Workspace { environment, view, .. } = workspace;
     let intent = if dialog.is_none() {

@@ -261,7 +261,7 @@ fn missing_systems(needed: Systems) -> Vec<Download> {
 fn needs(intent: &Intent, workspace: &Workspace) -> Needs {
     if *intent == Intent::of(PageAction::Speaker) || *intent == Intent::of(RunAction::Whiteboard) {
         Needs::Tools
-    } else if matches!(intent, Intent::Run(RunIntent::TryBug(_)))
+    } else if matches!(intent, Intent::Run(RunIntent::TryBug(_)) | Intent::Do(Action::Learn(_)))
         || *intent == Intent::of(RunAction::TryBug)
     {
         Needs::ToolsAndSystems

@@ -15,7 +15,7 @@ use crate::pane::stage::{Picture, Stage};
 use crate::pane::table::grid::reserve_grid;
 use crate::pane::table::logs::{Logs, reserve_logs};
 use crate::pane::table::selection_card;
-use crate::pane::tree::{candidate_buttons, main_view_switch};
+use crate::pane::tree::main_view_switch;
 use crate::session::open_runs::OpenRuns;
 use crate::tools::dialogs::Dialog;
 use crate::ui::intent::{ComparisonAction, ComparisonIntent, Intent, MainView, action_info};
@@ -114,7 +114,6 @@ fn pane(pane: &Pane, overlay: &Html, workspace: &Workspace, callbacks: &Callback
             </div>
             if has_tree && is_detailed && arrangement != Arrangement::Sequence {
                 <div class="tree-tools">
-                    { candidate_buttons(pane, &intent) }
                     { main_view_switch(MainView::Tree, &intent) }
                 </div>
             }

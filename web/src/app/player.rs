@@ -6,35 +6,38 @@ use yew::{AttrValue, Html, html};
 use super::{App, controls};
 use crate::features::caption::{Caption, diagnosis};
 use crate::features::deck::slide_counter;
-use crate::features::faults::buttons::possible_faults;
-use crate::features::faults::selection;
+use crate::features::dock::view::DockView;
 use crate::features::header::{Badges, Header, Place, bug_badge};
 use crate::features::navigation::Bar;
 use crate::features::rules::banner;
 use crate::features::timeline::{Playback, TimeRow};
-use crate::pane::diagram::view::switch;
 use crate::pane::pointer::Drag;
-use crate::pane::tree::candidate_button;
 use crate::tools::dialogs::Dialogs;
 use crate::ui::author_text::dir;
 use crate::ui::intent::{
     ComparisonAction, DeckIntent, DialogAction, FaultAction, Intent, PageAction, ToolIntent,
     ViewAction, ViewIntent, action_info,
 };
-use crate::ui::widgets::{button, icon_button, on_action};
+use crate::ui::menu::item;
+use crate::ui::widgets::{button, icon, icon_button, on_action, with_icon};
 use crate::workspace::Next;
 
 impl App {
     pub(super) fn header(&self) -> Html {
         let workspace = &self.workspace;
         let (runs, pane) = (&workspace.session.runs, workspace.pane());
-        let place = if workspace.is_home {
+        let place = if workspace.learn.is_some() {
+            Place::Learn
+        } else if workspace.is_home {
             Place::Home
         } else if workspace.playground().is_some() {
             Place::Playground
         } else {
             self.slide_number().map_or(Place::Run, Place::Slide)
         };
+        // In a playground the tabs need that room, so the views stand beside the caption.
+        let has_views = matches!(place, Place::Slide(_) | Place::Run);
+        let views = if has_views { self.views() } else { Html::default() };
         html! {
             if self.has_header() {
                 <Header
@@ -44,7 +47,7 @@ impl App {
                     frame={pane.data.panel_frame.clone()}
                     badges={self.shows_details().then(|| self.badges())}
                     is_mirrored={runs.comparison.is_some().then(|| runs.is_mirrored())}
-                    is_drawer_open={workspace.view.drawer.is_open}
+                    {views}
                     intent={self.callbacks.intent.clone()}
                 />
             }
@@ -53,7 +56,9 @@ impl App {
 
     /// The home page and a title card have no run to which Details could add.
     fn shows_details(&self) -> bool {
-        self.workspace.view.is_detailed() && !self.workspace.is_home && !self.workspace.is_card()
+        self.workspace.view.is_detailed()
+            && self.workspace.shows_player()
+            && !self.workspace.is_card()
     }
 
     fn badges(&self) -> Badges {
@@ -77,14 +82,16 @@ impl App {
     /// An embed has its host's frame, until somebody asks for more or has code to edit.
     const fn has_header(&self) -> bool {
         let view = &self.workspace.view;
-        view.is_detailed() || !view.is_lecture && !self.workspace.environment.is_embedded()
+        self.workspace.learn.is_some()
+            || view.is_detailed()
+            || !view.is_lecture && !self.workspace.environment.is_embedded()
     }
 
     fn slide_number(&self) -> Option<AttrValue> {
         self.workspace.deck.as_ref().map(|deck| deck.counter().into())
     }
 
-    /// All that stands below the picture: the row for the selection, and the timeline.
+    /// All that stands below the picture: the dock, and the timeline.
     pub(super) fn footer(&self) -> Html {
         let own_bar = self.whiteboard_part().and_then(|part| (part.bar)(self));
         if own_bar.is_none() && self.workspace.playground().is_some() {
@@ -94,7 +101,7 @@ impl App {
             <>
                 { own_bar.unwrap_or_else(|| self.bar()) }
                 if self.shows_details() {
-                    { self.time_row(None, Html::default(), Html::default()) }
+                    { self.time_row(None, Html::default()) }
                 }
             </>
         }
@@ -109,18 +116,33 @@ impl App {
         // An author needs its room for the buttons that end the stall.
         let has_room = !workspace.is_card() && workspace.edited_slide.is_none();
         let stall = workspace.captions().diagnosis().filter(|_| !is_told && has_room);
-        let choices = workspace.quiz().choices();
-        // The choices need the whole row.
-        let views = if choices.is_some() { Html::default() } else { self.views() };
+        let (choices, pane) = (workspace.quiz().choices(), workspace.pane());
         // The whiteboard has a row of its own for the selection.
-        let choice = controls::entries()
-            .filter(|_| !workspace.takes_moves())
-            .and_then(|part| (part.selection_buttons)(self))
-            .or_else(|| choices.map(|choices| choices.view(intent)));
+        let can_act = !workspace.is_card() && !workspace.takes_moves();
+        let has_selection = can_act && pane.has_selection();
+        // A speaker tells the audience what can be done, and a diagram has no node to crash.
+        let invites = !workspace.environment.has_audience(&workspace.view)
+            && workspace.arrangement() != Arrangement::Sequence
+            && choices.is_none();
+        let deselect = intent.reform(|_| Intent::View(ViewIntent::Select(None)));
+        // The dock hides the choices of a question, and this brings them back.
+        let cancel = html! {
+            if choices.is_some() {
+                <button type="button" id="bar-cancel" class="button quiet" onclick={deselect}>
+                    { "Cancel" }
+                </button>
+            }
+        };
+        let undo = html! { <div class="menu-group">{ item(FaultAction::Undo, intent) }</div> };
+        let dock = (has_selection || can_act && invites).then(|| self.dock(cancel, undo));
+        // The choices need the whole row.
+        let views = if choices.is_some() { Html::default() } else { self.views_in_bar() };
         html! {
             <Bar
                 navigation={workspace.paging().navigation()}
-                {choice}
+                choices={choices.filter(|_| !has_selection).map(|choices| choices.view(intent))}
+                {dock}
+                {has_selection}
                 diagnosis={stall.map(|text| diagnosis(&text, intent))}
                 hint={self.hint()}
                 {views}
@@ -132,8 +154,69 @@ impl App {
         }
     }
 
-    /// The buttons that choose what is on the stage. They keep their place whatever is selected.
+    /// `last` follows its faults, and `more` ends its menu.
+    pub(super) fn dock(&self, last: Html, more: Html) -> Html {
+        let workspace = &self.workspace;
+        html! {
+            <DockView
+                dock={self.dock.get(&workspace.session.runs)}
+                is_narrow={(workspace.view.is_narrow)()}
+                error={workspace.pane().command_error.clone().map(AttrValue::from)}
+                {last}
+                {more}
+                intent={self.callbacks.intent.clone()}
+            />
+        }
+    }
+
+    /// Sequence, Rules and Details.
     fn views(&self) -> Html {
+        let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
+        let is_diagram_shown = workspace.arrangement() != Arrangement::Cluster;
+        // Only a playground has a picture that is low and wide enough for both.
+        let has_room = workspace.playground().is_some()
+            && !workspace.takes_moves()
+            && !(workspace.view.is_narrow)();
+        let next = if is_diagram_shown {
+            Arrangement::Cluster
+        } else if has_room {
+            Arrangement::Both
+        } else {
+            Arrangement::Sequence
+        };
+        html! {
+            <div class="view-buttons" role="group" aria-label="Views">
+                if !workspace.is_card() {
+                    <button
+                        type="button"
+                        id="do-sequence"
+                        class="button quiet"
+                        title="Show or hide the sequence diagram"
+                        aria-pressed={is_diagram_shown.to_string()}
+                        onclick={intent.reform(move |_| Intent::View(ViewIntent::Arrange(next)))}
+                    >
+                        { with_icon("columns-3", "Sequence") }
+                    </button>
+                }
+                if workspace.algorithm().offers_rules() { { self.rules_button() } }
+                if self.has_header() {
+                    <button
+                        type="button"
+                        id="do-details"
+                        class="button quiet"
+                        aria-expanded={workspace.view.drawer.is_open.to_string()}
+                        title={action_info(ViewAction::Details).title()}
+                        onclick={on_action(ViewAction::Details, intent)}
+                    >
+                        { with_icon("panel-right", action_info(ViewAction::Details).label) }
+                    </button>
+                }
+            </div>
+        }
+    }
+
+    /// The views that only some slides have. They keep their place whatever is selected.
+    fn views_in_bar(&self) -> Html {
         let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
         let compare = ComparisonAction::CompareWithBaseline;
         html! {
@@ -142,7 +225,7 @@ impl App {
                     <button
                         type="button"
                         id="do-baseline"
-                        class="button wide-only"
+                        class="button quiet wide-only"
                         aria-pressed={workspace.session.runs.changed_run().is_some().to_string()}
                         title={action_info(compare).title()}
                         onclick={on_action(compare, intent)}
@@ -151,7 +234,6 @@ impl App {
                     </button>
                 }
                 { self.code_button() }
-                if self.shows_details() { { switch(workspace.arrangement(), intent) } }
             </div>
         }
     }
@@ -165,55 +247,29 @@ impl App {
         html! { <button type="button" class="button to-header" {onclick}>{ "Menu" }</button> }
     }
 
-    /// What can be done to the selection, if there is one. Its buttons hide the choices of a question.
-    pub(super) fn selection_buttons(&self) -> Option<Html> {
-        let (pane, intent) = (self.workspace.pane(), &self.callbacks.intent);
-        if let Some(metadata) = selection::tree_node(pane) {
-            return Some(metadata);
-        }
-        pane.selection.as_ref().filter(|_| !self.workspace.is_card())?;
-        let (id, label, onclick) = if self.workspace.quiz().choices().is_some() {
-            ("bar-cancel", "Cancel", intent.reform(|_| Intent::View(ViewIntent::Select(None))))
-        } else {
-            ("do-menu", "More…", on_action(PageAction::Menu, intent))
-        };
-        let last = html! {
-            <button type="button" {id} class="button quiet" {onclick}>{ label }</button>
-        };
-        selection::view(pane, last, intent)
-    }
-
-    fn tree_button(&self) -> Option<Html> {
-        let pane = self.workspace.pane();
-        pane.data.layout.tree.as_ref().and_then(|_| candidate_button(pane, &self.callbacks.intent))
-    }
-
-    pub(super) fn rules_button(&self) -> Html {
+    fn rules_button(&self) -> Html {
         let action = action_info(ViewAction::Rules);
         html! {
             <button
                 type="button"
                 id="do-algorithm"
-                class="button"
+                class="button quiet"
                 title={action.title()}
                 aria-pressed={self.workspace.algorithm().shows_rules().to_string()}
                 onclick={on_action(ViewAction::Rules, &self.callbacks.intent)}
             >
-                { action.label }
+                { with_icon("scroll-text", action.label) }
             </button>
         }
     }
 
-    /// Shows and hides the rules, or the code of a slide whose point is something else.
+    /// Shows and hides the code of a slide whose point is something else.
     fn code_button(&self) -> Html {
-        if self.workspace.algorithm().offers_rules() && !self.workspace.environment.is_embedded() {
-            return self.rules_button();
-        }
         let is_shown = self.workspace.algorithm().shown_code().is_some();
         let onclick = self.callbacks.intent.reform(|_| Intent::Deck(DeckIntent::ToggleCode));
         html! {
             if self.workspace.algorithm().offers_code() {
-                <button type="button" id="show-code" class="button" {onclick}>
+                <button type="button" id="show-code" class="button quiet" {onclick}>
                     { if is_shown { "Hide the code" } else { "Show the code" } }
                 </button>
             }
@@ -223,40 +279,15 @@ impl App {
     /// What the bar has at a stop that asks for nothing.
     fn hint(&self) -> Html {
         let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
-        let data = &workspace.pane().data;
         let talk = workspace.deck.as_ref().filter(|deck| !deck.is_built_in());
         let is_end = talk.is_some() && workspace.paging().next() == Next::End;
         if is_end && !workspace.environment.is_embedded() {
             return html! { <p class="bar-hint">{ "The end" }</p> };
         }
-        if self.workspace.is_card() {
-            return Html::default();
+        if workspace.edited_slide.is_some() && !workspace.is_card() {
+            return Dialogs::run_buttons(workspace, intent);
         }
-        // A speaker tells the audience what can be done, and a diagram has no node to crash.
-        let has_hint = !workspace.environment.has_audience(&workspace.view)
-            && workspace.arrangement() != Arrangement::Sequence
-            && !workspace.takes_moves();
-        // With Details, the tree has that button itself.
-        let offers_candidate =
-            !workspace.environment.has_audience(&workspace.view) && !self.shows_details();
-        html! {
-            <>
-                if offers_candidate { { self.tree_button() } }
-                if workspace.edited_slide.is_some() {
-                    { Dialogs::run_buttons(workspace, intent) }
-                } else if self.shows_details() && !workspace.takes_moves() {
-                    { possible_faults(&data.actions, &["crash", "cut"], None, intent) }
-                    if data.panel_frame.can_undo { { button(FaultAction::Undo, "", intent) } }
-                } else if has_hint {
-                    <p class="bar-hint">
-                        <span class="for-mouse">
-                            { "Click a node and crash it, or drag a line to cut the network." }
-                        </span>
-                        <span class="for-touch">{ "Tap a node and crash it." }</span>
-                    </p>
-                }
-            </>
-        }
+        Html::default()
     }
 
     /// The title, and the way out of the lecture view or the embed.
@@ -274,6 +305,8 @@ impl App {
                     { self.drag_switch() }
                 }
                 if workspace.environment.is_embedded() {
+                    // The rule that a challenge lacks is its clue.
+                    if workspace.takes_moves() && !is_playground { { self.rules_button() } }
                     <a
                         id="open-page"
                         class="bar-link"
@@ -286,30 +319,33 @@ impl App {
                     </a>
                 } else {
                     <div class="lecture-buttons" role="group" aria-label="Lecture view">
+                        if !is_playground && workspace.algorithm().offers_rules() {
+                            { self.rules_button() }
+                        }
                         if let Some(number) = self.slide_number() {
                             { slide_counter(&number, intent) }
                         } else if is_playground {
-                            { button(DialogAction::DeckEditor, "small", intent) }
+                            { button(DialogAction::DeckEditor, "small quiet", intent) }
                         }
                         { icon_button(
                             PageAction::Speaker,
                             "Notes, in the speaker window",
-                            "small",
+                            "small quiet",
                             html! { "Notes" },
                             intent,
                         ) }
                         { icon_button(
                             PageAction::Theme,
                             action_info(PageAction::Theme).label,
-                            "small",
-                            html! { "☾" },
+                            "small quiet",
+                            icon("moon"),
                             intent,
                         ) }
                         { icon_button(
                             ViewAction::Lecture,
                             "Leave the lecture view",
-                            "small",
-                            html! { "✕" },
+                            "small quiet",
+                            icon("x"),
                             intent,
                         ) }
                     </div>
@@ -324,7 +360,7 @@ impl App {
             <button
                 type="button"
                 id="swap-drag"
-                class="button small"
+                class="button small quiet"
                 aria-pressed={(self.workspace.drag() == Drag::Points).to_string()}
                 title="Dragging points at something, and only Shift+drag cuts the network"
                 {onclick}
@@ -357,14 +393,15 @@ impl App {
                     {frames}
                     intent={self.callbacks.intent.clone()}
                     violation_intent={self.callbacks.of(slot)}
+                    views={workspace.playground().map(|_| self.views())}
                 />
                 { banner::view(workspace.algorithm().changed_lines()) }
             </>
         }
     }
 
-    /// The timeline. A playground gives it its strip, and buttons for both ends.
-    pub(super) fn time_row(&self, strip: Option<Html>, before: Html, after: Html) -> Html {
+    /// The timeline. A playground gives it its strip, and buttons for its end.
+    pub(super) fn time_row(&self, strip: Option<Html>, after: Html) -> Html {
         let (workspace, timeline) = (&self.workspace, &self.browser.timeline);
         let (player, data) = (&workspace.session.player, &workspace.pane().data);
         let playback = Playback {
@@ -385,7 +422,6 @@ impl App {
                 track={timeline.node.clone()}
                 {strip}
                 has_menu={workspace.view.is_detailed()}
-                {before}
                 {after}
                 intent={self.callbacks.intent.clone()}
             />

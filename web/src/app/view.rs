@@ -25,9 +25,8 @@ impl App {
         let deck = workspace.deck.as_ref();
         let script = &workspace.pane().run.saved.script;
         let has_choices = script.iter().any(|action| !action.solution.choices.is_empty());
-        let class = classes!(
-            "page",
-            if workspace.is_home { "is-home" } else { "is-player" },
+        let player = classes!(
+            "is-player",
             workspace.view.is_detailed().then_some("is-detailed"),
             workspace.playground().map(|_| "is-playground"),
             self.whiteboard_part().map(|_| "is-whiteboard"),
@@ -37,15 +36,25 @@ impl App {
             has_choices.then_some("has-choices"),
             has_long_choices(script).then_some("has-long-choices"),
         );
+        let class = match workspace.learn {
+            Some(_) => classes!("page", "is-learn"),
+            None if workspace.is_home => classes!("page", "is-home"),
+            None => classes!("page", player),
+        };
         html! {
             <>
                 <div {class}>
-                    <a class="skip" href="#stage">{ "Skip to the picture" }</a>
+                    if workspace.learn.is_none() {
+                        <a class="skip" href="#stage">{ "Skip to the picture" }</a>
+                    }
                     { self.header() }
                     { self.notices() }
                     { self.main() }
-                    if !workspace.is_home { { (player_part::loaded().footer)(self) } }
-                    if workspace.view.shows_drawer() { { (controls::loaded().drawer)(self) } }
+                    { self.learn() }
+                    if workspace.shows_player() { { (player_part::loaded().footer)(self) } }
+                    if workspace.view.shows_drawer() && workspace.learn.is_none() {
+                        { (controls::loaded().drawer)(self) }
+                    }
                     if self.dialogs.open.is_some() { { (controls::loaded().dialog)(self) } }
                     <input
                         class="unseen"
@@ -92,14 +101,8 @@ impl App {
             workbench.map_or_default(|workbench| workbench.view(workspace, intent))
         };
         let is_playground = workspace.playground().is_some();
-        // A script heals its own partitions, unless it is being written.
-        let has_own_faults = (workspace.session.first_change.is_some()
-            || workspace.edited_slide.is_some())
-            && workspace.session.runs.comparison.is_none();
-        let overlay = match controls::entries() {
-            Some(part) if is_playground || has_own_faults => (part.stage_buttons)(self),
-            Some(_) | None => Html::default(),
-        };
+        let overlay =
+            if is_playground { (controls::loaded().shown_cut)(self) } else { Html::default() };
         let whiteboard = self.whiteboard_part();
         let additions = picture::Additions {
             overlay: html! {
@@ -128,7 +131,7 @@ impl App {
                 if shows_slider { { (controls::loaded().slider)(self) } }
                 if has_strip { { (controls::loaded().strip)(self) } }
                 if workspace.is_home {
-                    <Cards theme={self.preferences.theme} intent={intent.clone()} />
+                    <Cards intent={intent.clone()} />
                     <SiteFooter />
                 }
             </main>
@@ -137,7 +140,9 @@ impl App {
 
     fn notices(&self) -> Html {
         let (session, panes) = (&self.workspace.session, self.workspace.session.runs.in_order());
+        let is_covered = self.workspace.learn.is_some();
         let divergence = panes.iter().find_map(|pane| pane.data.frame.divergence.clone());
+        let divergence = divergence.filter(|_| !is_covered);
         let mut messages: Vec<AttrValue> = Vec::new();
         for (pane, prefix) in panes.iter().zip(["", "Second run: "]) {
             messages.extend(
@@ -154,12 +159,12 @@ impl App {
             None
         };
         let warnings = html! {
-            <>
+            if !is_covered {
                 { self.dialogs.slide_banner(&self.workspace, &self.callbacks.intent) }
                 if !messages.is_empty() && !is_card {
                     <Warnings run={session.runs.active.run.saved.clone()} {messages} />
                 }
-            </>
+            }
         };
         html! {
             <Notices

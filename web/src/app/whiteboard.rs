@@ -4,15 +4,13 @@ use yew::{Html, html};
 
 use super::App;
 use crate::features::caption::CaptionText;
-use crate::features::playground::row::{Row, mode_switch};
-use crate::features::playground::sizes;
-use crate::pane::diagram::view::switch;
+use crate::features::playground::setup::{self, mode_switch};
 use crate::ports::storage::StorageArea;
 use crate::tools::whiteboard::Whiteboard;
 use crate::tools::whiteboard::challenge::Challenge;
 use crate::ui::effect::Effects;
-use crate::ui::intent::{Intent, ToolAction, WhiteboardIntent};
-use crate::ui::widgets::button;
+use crate::ui::intent::{FaultAction, Intent, ToolAction, WhiteboardIntent};
+use crate::ui::widgets::{button, labelled_icon_button};
 use crate::workspace::Workspace;
 
 /// A direct call of one of these functions would move its code out of that part.
@@ -50,7 +48,7 @@ fn entries() -> Option<&'static Entries> {
                 },
                 overlay: |app| app.whiteboard.overlay(app.workspace.pane(), &app.callbacks.intent),
                 side: |app| app.whiteboard.side(&app.workspace, &app.callbacks.intent),
-                row: App::move_row,
+                row: |app| app.whiteboard.row(&app.workspace, &app.callbacks.intent),
                 bar: |app| app.challenge_bar().or_else(|| app.whiteboard_bar()),
             }
         }
@@ -66,17 +64,6 @@ impl App {
         entries()
     }
 
-    fn move_row(&self) -> Html {
-        // Every other frame has this button in its own bar.
-        let rules =
-            if self.workspace.playground().is_some() || Challenge::of(&self.workspace).is_some() {
-                self.rules_button()
-            } else {
-                Html::default()
-            };
-        self.whiteboard.row(&self.workspace, rules, &self.callbacks.intent)
-    }
-
     fn challenge_bar(&self) -> Option<Html> {
         let challenge = Challenge::of(&self.workspace)?;
         Some(self.whiteboard.challenge_bar(
@@ -89,24 +76,19 @@ impl App {
     /// The bar of a playground that is on the whiteboard. It has nothing that needs a running clock.
     fn whiteboard_bar(&self) -> Option<Html> {
         let (workspace, intent) = (&self.workspace, &self.callbacks.intent);
-        let (playground, pane) = (workspace.playground()?, workspace.pane());
+        workspace.playground()?;
         Some(html! {
             <footer class="playground-bar is-whiteboard">
-                { mode_switch(pane, intent) }
-                { switch(workspace.arrangement(), intent) }
+                { mode_switch(workspace.pane(), intent) }
                 if workspace.playgrounds.is_making_talk() {
                     { button(ToolAction::AddToDeck, "", intent) }
                 }
-                <Row
-                    {playground}
-                    given_noun={pane.run.system.system.spec().given_state.map(|given| given.noun)}
-                    sizes={sizes::of(pane, None)}
-                    settings={pane.data.settings.clone()}
-                    network={None}
-                    has_chaos=false
-                    is_folded=false
-                    intent={intent.clone()}
-                />
+                <div class="dock-end">
+                    { setup::start_over("quiet", intent) }
+                    { labelled_icon_button(FaultAction::Undo, "undo-2", "quiet", intent) }
+                    { setup::opener("button quiet") }
+                </div>
+                { self.set_up() }
                 { self.way_to_header() }
             </footer>
         })

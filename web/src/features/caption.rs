@@ -23,7 +23,7 @@ use crate::ui::spotlight;
 use crate::ui::widgets::{citation, on_action, seconds};
 
 /// The most characters that fit the large line of a playground in its full size.
-const ONE_LINE_MAX: usize = 88;
+const ONE_LINE_MAX: usize = 74;
 
 #[derive(Clone, PartialEq)]
 pub(crate) enum CaptionText {
@@ -35,7 +35,7 @@ pub(crate) enum CaptionText {
     Playground { large: view_model::Sentence, small: view_model::Sentence, is_unsafe: bool },
     /// The result of a move on the whiteboard, above the refusals.
     Move(view_model::Sentence, view_model::Sentence),
-    /// The question of an experiment, above its answer.
+    /// The answer of an experiment, above its question.
     Answer { question: String, answer: String },
     /// A caption from the scenario's script, and the scenario's source.
     Scripted(AttrValue, AttrValue),
@@ -140,6 +140,8 @@ pub(crate) struct CaptionProps {
     pub(crate) violation_intent: Callback<Intent>,
     /// What a click on the text of a stop does, if the user can edit that.
     pub(crate) on_edit: Option<Callback<MouseEvent>>,
+    /// The buttons at its end.
+    pub(crate) views: Option<Html>,
     pub(crate) intent: Callback<Intent>,
 }
 
@@ -174,12 +176,13 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
                 }
                 { content(&row.text, &scenes, props.on_edit.clone()) }
                 { second_line(row, &props.intent) }
+                if row.has_earlier { { earlier(&props.intent) } }
                 if let Some(text) = row.request.clone() {
                     <p class="request">{ text }</p>
                 }
             </div>
-            if row.has_earlier { { earlier(&props.intent) } }
             if let Some(report) = &row.violation { { violation(report, props) } }
+            { props.views.clone() }
         </div>
     }
 }
@@ -188,7 +191,13 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
 fn earlier(intent: &Callback<Intent>) -> Html {
     let onclick = intent.reform(|_| Intent::Dialog(DialogIntent::ListHeadlines));
     html! {
-        <button type="button" id="do-earlier" title="List all that has happened" {onclick}>
+        <button
+            type="button"
+            id="do-earlier"
+            class="why-link"
+            title="List all that has happened"
+            {onclick}
+        >
             { "Earlier" }
         </button>
     }
@@ -235,25 +244,25 @@ fn content(
         }
         CaptionText::Playground { large, small, is_unsafe } => html! {
             <>
-                <p class="small-line" title={small.to_string()}>{ small.to_string() }</p>
                 <p
                     class={classes!(
                         "headline",
-                        (large.chars().count() > ONE_LINE_MAX).then_some("is-wordy"),
+                        is_wordy(large).then_some("is-wordy"),
                         is_unsafe.then_some("is-unsafe"),
                     )}
                 >
                     { spotlight::sentence(large, scenes[0]) }
                 </p>
+                <p class="small-line" title={small.to_string()}>{ small.to_string() }</p>
             </>
         },
         CaptionText::Move(result, refusals) => move_lines(result, refusals, scenes[0]),
         CaptionText::Answer { question, answer } => html! {
             <>
-                <p class="small-line">{ question.clone() }</p>
-                <p id="answer" class="headline">
+                <p id="answer" class={classes!("headline", is_wordy(answer).then_some("is-wordy"))}>
                     { spotlight::caption(answer, scenes) }
                 </p>
+                <p class="small-line">{ question.clone() }</p>
             </>
         },
         CaptionText::Outcome(Narration { headline: first, detail: second, .. }) => html! {
@@ -293,15 +302,18 @@ fn content(
     }
 }
 
+fn is_wordy(text: &str) -> bool {
+    text.chars().count() > ONE_LINE_MAX
+}
+
 fn move_lines(
     result: &view_model::Sentence,
     refusals: &view_model::Sentence,
     scene: &Scene,
 ) -> Html {
-    let is_wordy = ONE_LINE_MAX < result.chars().count();
     html! {
         <>
-            <p class={classes!("headline", is_wordy.then_some("is-wordy"))}>
+            <p class={classes!("headline", is_wordy(result).then_some("is-wordy"))}>
                 { spotlight::sentence(result, scene) }
             </p>
             <p class="refusals">{ spotlight::sentence(refusals, scene) }</p>

@@ -1,17 +1,20 @@
-//! The user's faults: their buttons, their badge, and partitions. This file lists the actions for
+//! The user's faults: their badge, and partitions. This file lists the actions for
 //! the selection, in the fault console, the context menu and the inspector.
 
 pub(crate) mod badge;
-pub(crate) mod buttons;
 mod input;
 pub(crate) mod partition;
-pub(crate) mod selection;
 
 use view_model::{MenuAction, MenuGroup};
 use yew::{Callback, Html, classes, html};
 
 use crate::ui::intent::{FaultIntent, Intent};
 use crate::ui::widgets::Enabled;
+
+/// The id of the group of buttons that acts on the selection.
+pub(crate) const SELECTION_BUTTONS: &str = "selection-buttons";
+/// The id of the field for a request.
+pub(crate) const REQUEST_FIELD: &str = "verb-text";
 
 /// Groups of actions, each under its title.
 pub(crate) fn groups(groups: &[MenuGroup], intent: &Callback<Intent>) -> Html {
@@ -26,16 +29,6 @@ pub(crate) fn section(title: &str, actions: &[MenuAction], intent: &Callback<Int
             { list(actions, intent) }
         </section>
     }
-}
-
-/// Those of the actions with these verbs that are possible, as bare buttons.
-fn quick_actions(actions: &[MenuAction], verbs: &[&str], intent: &Callback<Intent>) -> Html {
-    let named = verbs.iter().filter_map(|verb| actions.iter().find(|action| action.verb == *verb));
-    let possible = named.filter(|action| action.disabled.is_none());
-    let button = |MenuAction { label, command, .. }: &MenuAction| {
-        command_button(label, label, command, "verb", Enabled::Yes, intent)
-    };
-    possible.map(button).collect()
 }
 
 /// A list of actions, each with its variants and its help.

@@ -14,9 +14,9 @@ use crate::base::ByAddress;
 use crate::pane::run::Finding;
 use crate::ports::address;
 use crate::ui::author_text::dir;
-use crate::ui::intent::{DialogAction, Intent, PageAction, RunIntent, ViewAction, action_info};
+use crate::ui::intent::{DialogAction, Intent, LearnAction, PageAction, RunIntent, ViewAction};
 use crate::ui::menu::use_menu;
-use crate::ui::widgets::{button, on_action, on_link, playground_link};
+use crate::ui::widgets::{icon, labelled_icon_button, on_link, playground_link};
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct HeaderProps {
@@ -29,7 +29,8 @@ pub(crate) struct HeaderProps {
     pub(crate) badges: Option<Badges>,
     /// In a comparison, whether faults are applied to both runs.
     pub(crate) is_mirrored: Option<bool>,
-    pub(crate) is_drawer_open: bool,
+    /// The buttons that choose what stands beside the picture.
+    pub(crate) views: Html,
     pub(crate) intent: Callback<Intent>,
 }
 
@@ -37,6 +38,7 @@ pub(crate) struct HeaderProps {
 #[derive(PartialEq)]
 pub(crate) enum Place {
     Home,
+    Learn,
     Playground,
     /// A slide with its number: `3 of 7`.
     Slide(AttrValue),
@@ -57,16 +59,19 @@ pub(crate) struct Badges {
 pub(crate) fn Header(props: &HeaderProps) -> Html {
     let HeaderProps { place, system, title, frame, badges, intent, .. } = props;
     let (faults_menu, invariants_menu) = (use_menu(), use_menu());
-    let tools = html! { <Tools is_mirrored={props.is_mirrored} intent={intent.clone()} /> };
+    let has_run = !matches!(place, Place::Home | Place::Learn);
+    let learn_class = if *place == Place::Learn { "quiet is-current" } else { "quiet" };
     html! {
         <header class="header">
             { mark(intent) }
             <div class="crumb">
-                <h1 class="crumb-title" dir={dir(title)} title={title.clone()}>
-                    { title.clone() }
-                </h1>
-                if let Place::Slide(number) = place { { slide_counter(number, intent) } }
-                { bug_badge(frame) }
+                if has_run {
+                    <h1 class="crumb-title" dir={dir(title)} title={title.clone()}>
+                        { title.clone() }
+                    </h1>
+                    if let Place::Slide(number) = place { { slide_counter(number, intent) } }
+                    { bug_badge(frame) }
+                }
             </div>
             if *place == Place::Playground { { playgrounds(system, intent) } }
             if let Some(Badges { is_judged, finding, changed }) = badges {
@@ -74,29 +79,20 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
                 { faults::badge::view(&faults_menu, frame, intent) }
                 if *is_judged { { invariants::badge(&invariants_menu, frame, *finding, intent) } }
             }
+            { props.views.clone() }
             <nav class="header-buttons" aria-label="Page">
                 if *place != Place::Playground { { playground_button(system, intent) } }
-                if *place == Place::Home {
-                    { button(DialogAction::Lessons, "quiet", intent) }
-                    { button(DialogAction::Gallery, "quiet", intent) }
-                    { button(DialogAction::Exercises, "quiet", intent) }
-                    { tools }
-                } else {
-                    { button(DialogAction::Lessons, "quiet wide-only", intent) }
-                    { tools }
-                    { button(PageAction::Present, "quiet wide-only", intent) }
-                    <button
-                        type="button"
-                        id="do-details"
-                        class="button is-framed wide-only"
-                        aria-expanded={props.is_drawer_open.to_string()}
-                        title={action_info(ViewAction::Details).title()}
-                        onclick={on_action(ViewAction::Details, intent)}
-                    >
-                        { action_info(ViewAction::Details).label }
-                    </button>
-                    { button(DialogAction::Share, "is-framed", intent) }
+                { labelled_icon_button(LearnAction::Course, "graduation-cap", learn_class, intent) }
+                if has_run {
+                    { labelled_icon_button(
+                        PageAction::Present,
+                        "presentation",
+                        "quiet wide-only",
+                        intent,
+                    ) }
+                    { labelled_icon_button(DialogAction::Share, "share-2", "", intent) }
                 }
+                <Tools {has_run} is_mirrored={props.is_mirrored} intent={intent.clone()} />
             </nav>
         </header>
     }
@@ -118,8 +114,22 @@ fn playgrounds(current: &str, intent: &Callback<Intent>) -> Html {
             }
         }
     };
+    let title = catalog::listing(current).map_or("", |system| system.title);
     html! {
-        <nav class="playgrounds" aria-label="Playgrounds">{ for LISTINGS.iter().map(tab) }</nav>
+        <>
+            <button
+                type="button"
+                id="playgrounds-button"
+                class="button"
+                popovertarget="playgrounds"
+            >
+                { title }{ icon("chevron-down") }
+            </button>
+            // Where the header has room for the tabs, the style sheet shows them without being opened.
+            <nav id="playgrounds" class="playgrounds" popover="auto" aria-label="Playgrounds">
+                { for LISTINGS.iter().map(tab) }
+            </nav>
+        </>
     }
 }
 
@@ -166,25 +176,7 @@ fn mark(intent: &Callback<Intent>) -> Html {
     };
     html! {
         <a id="go-home" class="mark" href="#" aria-label="Synod: home page" {target} {onclick}>
-            { logo() }<span class="mark-name">{ "Synod" }</span>
+            <i class="icon logo" /><span class="mark-name">{ "Synod" }</span>
         </a>
-    }
-}
-
-fn logo() -> Html {
-    html! {
-        <svg
-            class="logo"
-            width="22"
-            height="22"
-            viewBox="0 0 22 22"
-            aria-hidden="true"
-            focusable="false"
-        >
-            <circle class="logo-ring" cx="11" cy="11" r="8.2" />
-            <circle class="logo-node" cx="11" cy="2.8" r="2.1" />
-            <circle class="logo-node" cx="18.1" cy="15.1" r="2.1" />
-            <circle class="logo-leader" cx="3.9" cy="15.1" r="2.6" />
-        </svg>
     }
 }

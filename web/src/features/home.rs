@@ -1,21 +1,18 @@
 //! The parts of the home page that surround the live cluster: the introduction, the cards and the footer.
 
-use catalog::home::{CARDS, Card, HEADING, Preview, SUMMARY, lesson_link};
-use catalog::{DEFAULT_SYSTEM, challenges};
+use catalog::challenges;
+use catalog::home::{CARDS, Card, HEADING, SUMMARY, lesson_link};
+use catalog::links::Shelf;
 use yew::{Callback, Html, Properties, function_component, html};
 
 use crate::features::deck::progress;
-use crate::ports::media::Theme;
 use crate::ports::shell;
 use crate::ports::storage::StorageArea;
 use crate::ui::intent::{Intent, PlaybackAction, RunIntent};
-use crate::ui::widgets::{never_empty, on_action, on_follow, playground_link};
+use crate::ui::widgets::{never_empty, on_action, on_follow, with_icon};
 
 /// The title of the document, which `index.html` has too.
 pub(crate) const TITLE: &str = "Synod: a consensus cluster you can break";
-
-/// The words that are highlighted in the code of a card.
-const KEYWORDS: [&str; 3] = ["function", "const", "if"];
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct IntroductionProps {
@@ -26,7 +23,10 @@ pub(crate) struct IntroductionProps {
 /// Says what Synod is, and offers the first action.
 #[function_component]
 pub(crate) fn Introduction(IntroductionProps { is_playing, intent }: &IntroductionProps) -> Html {
-    let lesson = lesson_link();
+    let (lesson, invitation) = match progress::latest(&StorageArea::Local) {
+        Some((deck, slide)) => (format!("#deck={deck}&slide={slide}"), "Continue learning"),
+        None => (lesson_link(), "Start the first lesson"),
+    };
     html! {
         <>
             <div class="home-text">
@@ -40,7 +40,7 @@ pub(crate) fn Introduction(IntroductionProps { is_playing, intent }: &Introducti
                     class="button large primary"
                     onclick={intent.reform(|_| Intent::Run(RunIntent::CrashLeader))}
                 >
-                    { "Crash the leader" }
+                    { with_icon("zap", "Crash the leader") }
                 </button>
                 <a
                     id="home-lesson"
@@ -48,9 +48,8 @@ pub(crate) fn Introduction(IntroductionProps { is_playing, intent }: &Introducti
                     href={lesson.clone()}
                     onclick={on_follow(&lesson, intent)}
                 >
-                    { "Start the first lesson" }
+                    { invitation }
                 </a>
-                { playground_link(DEFAULT_SYSTEM.name, "Playground", "button large", intent) }
             </div>
             <p class="home-hint">
                 { "The cluster is live. " }
@@ -71,21 +70,22 @@ pub(crate) fn Introduction(IntroductionProps { is_playing, intent }: &Introducti
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct CardsProps {
-    pub(crate) theme: Theme,
     pub(crate) intent: Callback<Intent>,
 }
 
 /// The other ways in, each with a picture.
 #[function_component]
-pub(crate) fn Cards(CardsProps { theme, intent }: &CardsProps) -> Html {
+pub(crate) fn Cards(CardsProps { intent }: &CardsProps) -> Html {
     let wins = progress::wins(&StorageArea::Local).len();
     let card = |card: &Card| {
         let solved =
             (card.link == challenges::LINK && 0 < wins).then(|| format!(": {wins} solved"));
+        // Whoever has solved some wants to see which are left.
+        let link = if solved.is_some() { Shelf::Challenges.link() } else { card.link };
         html! {
             <li>
-                <a class="home-card" href={card.link} onclick={on_follow(card.link, intent)}>
-                    { preview(&card.preview, *theme) }
+                <a class="home-card" href={link} onclick={on_follow(link, intent)}>
+                    { emblem(card.picture) }
                     <b>{ card.question }</b>
                     { " " }
                     <span>{ card.subject }{ solved }</span>
@@ -104,32 +104,14 @@ pub(crate) fn SiteFooter() -> Html {
     never_empty(shell::home_footer().unwrap_or_default())
 }
 
-fn preview(preview: &Preview, theme: Theme) -> Html {
-    match *preview {
-        Preview::Drawing { light, dark, .. } => {
-            let svg = if theme == Theme::Dark { dark } else { light };
-            // It is lazy so that the style sheet can postpone it until the cluster moves.
-            html! {
-                <div class="home-preview"><img loading="lazy" src={data_url(svg)} alt="" /></div>
-            }
-        }
-        Preview::Code(code) => html! {
-            <pre translate="no" class="home-preview" aria-hidden="true">
-                { for code.split_inclusive(' ').map(highlight) }
-            </pre>
-        },
+/// The picture of a card.
+pub(crate) fn emblem(picture: &'static str) -> Html {
+    let paths = picture.lines().filter_map(|line| line.split_once(": "));
+    html! {
+        <div class="emblem">
+            <svg viewBox="0 0 220 120" aria-hidden="true">
+                { for paths.map(|(class, d)| html! { <path {class} {d} /> }) }
+            </svg>
+        </div>
     }
-}
-
-fn highlight(word: &'static str) -> Html {
-    if KEYWORDS.contains(&word.trim()) {
-        html! { <span class="code-keyword">{ word }</span> }
-    } else {
-        word.into()
-    }
-}
-
-/// An SVG document as the source of an image. The browser escapes all other characters itself.
-fn data_url(svg: &str) -> String {
-    format!("data:image/svg+xml,{}", svg.replace('%', "%25").replace('#', "%23"))
 }

@@ -3,7 +3,7 @@
 
 pub(crate) mod experiment;
 pub(crate) mod overlay;
-pub(crate) mod row;
+pub(crate) mod setup;
 pub(crate) mod show;
 pub(crate) mod sizes;
 mod state;

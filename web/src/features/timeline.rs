@@ -13,7 +13,7 @@ use crate::ports::events;
 use crate::session::player::SPEEDS;
 use crate::ui::intent::{Intent, PlaybackAction, PlaybackIntent};
 use crate::ui::menu::use_menu;
-use crate::ui::widgets::{forward, icon_button};
+use crate::ui::widgets::{forward, icon, icon_button, with_icon};
 
 /// The id of the clock, whose text is painted in every frame.
 pub(crate) const CLOCK_ID: &str = "clock";
@@ -51,8 +51,6 @@ pub(crate) struct TimeRowProps {
     pub(crate) strip: Option<Html>,
     /// Whether it has the More menu.
     pub(crate) has_menu: bool,
-    /// What stands at its start.
-    pub(crate) before: Html,
     /// What stands at its end.
     pub(crate) after: Html,
     pub(crate) intent: Callback<Intent>,
@@ -61,18 +59,17 @@ pub(crate) struct TimeRowProps {
 #[function_component]
 pub(crate) fn TimeRow(props: &TimeRowProps) -> Html {
     let (intent, menu) = (&props.intent, use_menu());
-    let step = |action, label, sign: &'static str| {
-        icon_button(action, label, "step", html! { sign }, intent)
-    };
-    let (label, class) =
-        if props.playback.playing { ("Pause", "primary is-playing") } else { ("Play", "primary") };
+    let step = |action, label, name| icon_button(action, label, "quiet step", icon(name), intent);
+    let menu_label = with_icon("history", "More for the timeline");
+    let (label, name) = if props.playback.playing { ("Pause", "pause") } else { ("Play", "play") };
     html! {
         <section class="time-row" aria-label="Playback">
-            { props.before.clone() }
-            { step(PlaybackAction::GoToStart, "Rewind to time zero", "«") }
-            { step(PlaybackAction::StepBack, "Previous event", "‹") }
-            { icon_button(PlaybackAction::PlayPause, label, class, html! { <i /> }, intent) }
-            { step(PlaybackAction::StepForward, "Next event", "›") }
+            if props.strip.is_none() {
+                { step(PlaybackAction::GoToStart, "Rewind to time zero", "rewind") }
+            }
+            { step(PlaybackAction::StepBack, "Previous event", "step-back") }
+            { icon_button(PlaybackAction::PlayPause, label, "quiet play", icon(name), intent) }
+            { step(PlaybackAction::StepForward, "Next event", "step-forward") }
             if let Some(strip) = &props.strip {
                 { strip.clone() }
             } else {
@@ -81,10 +78,20 @@ pub(crate) fn TimeRow(props: &TimeRowProps) -> Html {
             }
             { speeds(props.playback.speed, intent) }
             if props.has_menu {
-                { menu.view("more", "has-arrow", html! { "More" }, || more::more(props)) }
+                { menu.view("more", "quiet is-bare", menu_label, || more::more(props)) }
             }
             { props.after.clone() }
         </section>
+    }
+}
+
+/// The list of speeds, as an item of a menu.
+pub(crate) fn speed_item(chosen: usize, intent: &Callback<Intent>) -> Html {
+    html! {
+        <div class="menu-item narrow-only">
+            <span aria-hidden="true">{ "Speed" }</span>
+            { speeds(chosen, intent) }
+        </div>
     }
 }
 

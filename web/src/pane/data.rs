@@ -80,9 +80,17 @@ pub(crate) fn story_leader(simulation: &Simulation, scene: &Scene) -> Option<Sel
     if simulation.playground().is_none() && render::tree::panel(scene).is_none() {
         return None;
     }
+    newest_leader(simulation).map(Selection::Actor)
+}
+
+/// Of the nodes in the latest bar of the strip, the one that has been there for the shortest time.
+pub(crate) fn newest_leader(simulation: &Simulation) -> Option<ActorId> {
     let lanes = simulation.timeline().lanes();
-    let node = lanes.main()?.intervals.last()?.value.nodes().iter().next()?;
-    Some(Selection::Actor(node.0))
+    let intervals = &lanes.main()?.intervals;
+    let age = |node: &_| {
+        intervals.iter().rev().take_while(|bar| bar.value.nodes().contains(*node)).count()
+    };
+    Some(intervals.last()?.value.nodes().iter().min_by_key(age)?.0)
 }
 
 fn arrange_tree(scene: &Scene, (width, height): Size, selected: Option<u64>) -> Layout {

@@ -260,6 +260,7 @@ pub(crate) fn linked_runs(link: &Link) -> Result<&LinkedRuns, LoadError> {
         LinkContent::Deck(_) | LinkContent::StoredDeck(_) => not_a_run("a deck"),
         LinkContent::Exercise(_) | LinkContent::ExerciseFile(_) => not_a_run("an exercise"),
         LinkContent::Playground(..) => not_a_run("the address of a playground"),
+        LinkContent::Learn(_) => not_a_run("the address of Learn"),
         LinkContent::TalkEditor => not_a_run("the address of the editor of talks"),
     };
     Err(LoadError { cause, form: link.form })

@@ -33,7 +33,6 @@ pub(crate) fn main_view_switch(current: MainView, intent: &Callback<Intent>) -> 
         html! {
             <button
                 type="button"
-                class="view"
                 title={action_info(ViewAction::Tree).title()}
                 onclick={intent.reform(move |_| Intent::View(ViewIntent::MainView(view)))}
                 aria-pressed={(view == current).to_string()}
@@ -43,66 +42,58 @@ pub(crate) fn main_view_switch(current: MainView, intent: &Callback<Intent>) -> 
         }
     };
     html! {
-        <div class="views" role="group" aria-label="Main picture">
+        <div class="segments views" role="group" aria-label="Main picture">
             { button(MainView::Tree, "Tree") }
             { button(MainView::Logs, "Logs") }
         </div>
     }
 }
 
-/// Each button acts on the selected client if it can, and otherwise on the one that [`targets`]
-/// picks. If no client is free to join, one is added.
-pub(crate) fn candidate_buttons(pane: &Pane, intent: &Callback<Intent>) -> Html {
-    let scene = &pane.data.frame.scene;
-    let Some(panel) = render::tree::panel(scene) else { return Html::default() };
-    let [join, resign] = targets(panel, pane.selected_actor());
-    html! {
-        <div class="candidates" role="group" aria-label="Candidates">
-            { add_button(pane, join, intent) }
-            { resign.map_or_else(
-                || disabled("Resign", "No client leads or holds a lock"),
-                |target| resign_button(panel, target, scene, intent),
-            ) }
-        </div>
-    }
+/// A button that changes the queue of an election or a lock.
+pub(crate) struct QueueButton {
+    pub(crate) label: String,
+    /// The client that it concerns, unless that has yet to be added.
+    pub(crate) client: Option<ActorId>,
+    /// The error says why it does nothing now.
+    pub(crate) press: Result<FaultIntent, &'static str>,
 }
 
-/// The one of those buttons that fits the selection, if the tree has a queue: the way out for a
-/// candidate, and the way in for another client or without a selection.
-pub(crate) fn candidate_button(pane: &Pane, intent: &Callback<Intent>) -> Option<Html> {
-    let (scene, selected) = (&pane.data.frame.scene, pane.selected_actor());
-    let panel = render::tree::panel(scene)?;
-    if !panel.watchers.iter().any(|it| matches!(it.command, Some(TreeCommand::Resign(_)))) {
-        return None;
-    }
-    let is_selected = |(client, _): Target<'_>| Some(client) == selected;
-    match targets(panel, selected) {
-        [_, Some(resign)] if is_selected(resign) => {
-            Some(resign_button(panel, resign, scene, intent))
+impl QueueButton {
+    /// Lets the selected client join, or without a selection an idle or a new one.
+    pub(crate) fn join(pane: &Pane) -> Option<Self> {
+        let (scene, selected) = (&pane.data.frame.scene, pane.selected_actor());
+        let [join, _] = targets(render::tree::panel(scene)?, selected);
+        if selected.is_some() && join.map(|(client, _)| client) != selected {
+            return None;
         }
-        [join, _] if selected.is_none() || join.is_some_and(is_selected) => {
-            Some(add_button(pane, join, intent))
-        }
-        _ => None,
+        let press = match (join, next_client_count(&pane.data.settings)) {
+            (Some((_, statement)), _) => Ok(FaultIntent::Intervene(statement.clone())),
+            (None, Some(_)) => Ok(FaultIntent::AddCandidate),
+            (None, None) => Err("No client is free, and the system allows no more"),
+        };
+        let client = join.map(|(client, _)| client);
+        Some(Self { label: "Add candidate".to_owned(), client, press })
+    }
+
+    /// Lets the selected candidate leave, or without a selection the one that leads.
+    pub(crate) fn leave(pane: &Pane) -> Option<Self> {
+        let (scene, selected) = (&pane.data.frame.scene, pane.selected_actor());
+        let panel = render::tree::panel(scene)?;
+        let [_, resign] = targets(panel, selected);
+        let (client, statement) =
+            resign.filter(|(client, _)| selected.is_none_or(|selected| selected == *client))?;
+        Some(Self {
+            label: format!("{} {}", way_out(panel, client), scene.shown_name(client)),
+            client: Some(client),
+            press: Ok(FaultIntent::Intervene(statement.clone())),
+        })
     }
 }
 
-/// Whether the selected node is in the queue of an election or a lock.
-pub(crate) fn is_candidate(pane: &Pane) -> bool {
-    let panel = render::tree::panel(&pane.data.frame.scene);
-    panel.into_iter().flat_map(|panel| &panel.watchers).any(|watcher| {
-        Some(watcher.actor) == pane.selected_actor()
-            && matches!(watcher.command, Some(TreeCommand::Resign(_)))
-    })
-}
-
-fn resign_button(
-    panel: &TreePanel,
-    target: Target<'_>,
-    scene: &Scene,
-    intent: &Callback<Intent>,
-) -> Html {
-    run(way_out(panel, target.0), target, scene, intent)
+/// Whether a client is in the queue of an election or a lock.
+pub(crate) fn has_queue(scene: &Scene) -> bool {
+    let mut watchers = render::tree::panel(scene).into_iter().flat_map(|panel| &panel.watchers);
+    watchers.any(|watcher| matches!(watcher.command, Some(TreeCommand::Resign(_))))
 }
 
 /// The verb with which a client leaves its queue.
@@ -121,48 +112,6 @@ fn holds(panel: &TreePanel, client: ActorId) -> bool {
     let held = panel.nodes.iter().filter(|node| node.highlighted);
     let mut holders = held.filter_map(|node| panel.watchers.get(node.owner? as usize));
     holders.any(|holder| holder.actor == client)
-}
-
-fn add_button(pane: &Pane, join: Option<Target<'_>>, intent: &Callback<Intent>) -> Html {
-    match (join, next_client_count(&pane.data.settings)) {
-        (Some(target), _) => run("Add candidate", target, &pane.data.frame.scene, intent),
-        (None, Some(_)) => {
-            let title = "Adds a client, which joins the queue".to_owned();
-            button(
-                "Add candidate".to_owned(),
-                title,
-                Intent::Fault(FaultIntent::AddCandidate),
-                intent,
-            )
-        }
-        (None, None) => {
-            disabled("Add candidate", "No client is free, and the system allows no more")
-        }
-    }
-}
-
-fn run(
-    verb: &str,
-    (client, statement): Target<'_>,
-    scene: &Scene,
-    intent: &Callback<Intent>,
-) -> Html {
-    let label = format!("{verb} {}", scene.shown_name(client));
-    let intervene = Intent::Fault(FaultIntent::Intervene(statement.clone()));
-    button(label, format!("Runs {statement}"), intervene, intent)
-}
-
-fn button(label: String, title: String, on_click: Intent, intent: &Callback<Intent>) -> Html {
-    let onclick = intent.reform(move |_| on_click.clone());
-    html! { <button type="button" class="button small" {title} {onclick}>{ label }</button> }
-}
-
-fn disabled(label: &'static str, reason: &'static str) -> Html {
-    html! {
-        <button type="button" class="button small" aria-disabled="true" title={reason}>
-            { label }
-        </button>
-    }
 }
 
 /// The statement with which the last client joins the queue, if it can.

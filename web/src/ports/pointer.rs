@@ -18,7 +18,7 @@ use super::{bounds, document, events, page, window};
 /// The drawings that take input. The one behind a title card is inert.
 const DRAWINGS: &str = ".picture:not([inert]) .cluster";
 /// The elements that only hold others. A pointer that hits one of them is on blank space.
-const BLANK: &str = ".page, .main, .caption-row, .earlier, .earlier ol, .narration, .picture, \
+const BLANK: &str = ".page, .main, .caption-row, .earlier, .earlier ol, .narration, .small-line, .picture, \
     .pane, .stage-room, .stage, .drawing, .key-table, .logs, .logs :is(div, table, tr, td:empty)";
 
 /// What the pointer has done.

@@ -35,7 +35,10 @@ impl Session {
                 let until_us = self.at_us();
                 self.runs.comparison.iter_mut().for_each(|it| it.start_seeds(until_us, fx));
             }
-            ComparisonIntent::Mirror(is_on) => self.runs.mirrors_interventions = *is_on,
+            ComparisonIntent::Mirror(is_on) => {
+                self.runs.mirrors_interventions = *is_on;
+                self.refresh(fx);
+            }
             ComparisonIntent::Activate(slot) => _ = self.activate(*slot, fx),
         }
     }

@@ -26,7 +26,12 @@ impl Intervention {
         Self { intervene: Simulation::what_if, command: command.to_owned(), mirrored: None }
     }
 
-    /// The fault of a button, such as `crash`, for the selection or else for each run's leader.
+    /// Like [`Self::what_if`], with another command for the other run.
+    pub(crate) fn in_both_runs(command: &str, mirrored: String) -> Self {
+        Self { mirrored: Some(mirrored), ..Self::what_if(command) }
+    }
+
+    /// The fault of a key, such as `crash`, for the selection or else for each run's leader.
     pub(crate) fn of_button(verb: &str, runs: &OpenRuns) -> Result<Self, String> {
         let action = runs.active.data.actions.iter().find(|action| action.verb == verb);
         let action = action.ok_or("This fault does not apply to the selection")?;

@@ -64,7 +64,7 @@ pub(crate) enum Mode {
 pub(crate) struct Player {
     pub(crate) mode: Mode,
     /// Whether the user has paused or stepped, and has not played since.
-    pub(super) is_paused_by_user: bool,
+    pub(crate) is_paused_by_user: bool,
     /// The mode to resume when the open dialog closes.
     pub(crate) suspended: Mode,
     pub(crate) pending_seek: Option<PendingSeek>,

@@ -9,9 +9,8 @@ pub(crate) mod earlier;
 mod editor;
 mod experiments;
 mod frame;
-mod gallery;
 mod given_state;
-mod glossary;
+pub(super) mod glossary;
 mod help;
 mod input;
 mod limited_text;
@@ -22,10 +21,12 @@ mod partition;
 mod playback_options;
 mod qr;
 mod rename;
+pub(super) mod search;
 mod share;
 mod slide_grid;
+mod slide_search;
 mod stop_form;
-mod thumbnail;
+pub(super) mod thumbnail;
 mod version;
 
 use std::cell::OnceCell;
@@ -42,8 +43,6 @@ use self::editor::EditorState;
 use self::experiments::ExperimentState;
 use self::frame::Content;
 pub(crate) use self::frame::frame;
-pub(crate) use self::gallery::Shelf;
-use self::gallery::{Gallery, Lesson};
 use self::glossary::Glossary;
 use self::help::Help;
 use self::menu::Menu;
@@ -78,10 +77,6 @@ pub(crate) enum Dialog {
     Earlier,
     Editor,
     Experiments,
-    Gallery {
-        shelf: Shelf,
-        query: String,
-    },
     /// "Set logs…" or "Set acceptors…", perhaps with the text of a file.
     GivenState(Option<String>),
     Glossary {
@@ -119,7 +114,7 @@ pub(crate) enum Needs {
 impl Dialog {
     /// Whether it does not act on the run, so that the home page stays behind it.
     pub(crate) const fn keeps_home_page(&self) -> bool {
-        matches!(self, Self::Gallery { .. } | Self::Glossary { .. } | Self::Help)
+        matches!(self, Self::Glossary { .. } | Self::Help)
             || matches!(self, Self::Share | Self::Qr { .. })
     }
 
@@ -152,9 +147,6 @@ impl Dialog {
             DialogAction::Bugs => Self::Bugs,
             DialogAction::Compare => Self::Compare,
             DialogAction::Experiments => Self::Experiments,
-            DialogAction::Lessons => Self::gallery(Shelf::Lessons),
-            DialogAction::Gallery => Self::gallery(Shelf::Scenarios),
-            DialogAction::Exercises => Self::gallery(Shelf::Exercises),
             DialogAction::Glossary => Self::glossary(""),
             DialogAction::GivenState => Self::GivenState(None),
             DialogAction::Help => Self::Help,
@@ -185,14 +177,8 @@ impl Dialog {
             | Self::Playback
             | Self::Qr { .. }
             | Self::Rename => Needs::Tools,
-            Self::DeckEditor | Self::Editor | Self::Experiments | Self::Gallery { .. } => {
-                Needs::ToolsAndSystems
-            }
+            Self::DeckEditor | Self::Editor | Self::Experiments => Needs::ToolsAndSystems,
         }
-    }
-
-    const fn gallery(shelf: Shelf) -> Self {
-        Self::Gallery { shelf, query: String::new() }
     }
 
     /// The glossary, filtered by a term.
@@ -217,8 +203,6 @@ pub(crate) struct Dialogs {
     pause: NewStop,
     /// The scenarios of the gallery with their thumbnails. They are parsed on first use.
     cards: OnceCell<ByAddress<Vec<Card>>>,
-    /// The course, with the reader's progress when the gallery was opened.
-    lessons: ByAddress<Vec<Lesson>>,
 }
 
 /// What the dialogs show of the rest of the page.
@@ -242,7 +226,6 @@ impl Dialogs {
             experiment: ExperimentState::default(),
             pause: NewStop::default(),
             cards: OnceCell::new(),
-            lessons: ByAddress::new(Vec::new()),
         }
     }
 
@@ -266,19 +249,13 @@ impl Dialogs {
     }
 
     pub(crate) fn set_query(&mut self, text: String) {
-        if let Some(Dialog::Gallery { query, .. } | Dialog::Glossary { query }) = &mut self.open {
+        if let Some(Dialog::Glossary { query }) = &mut self.open {
             *query = text;
         }
     }
 
-    fn cards(&self) -> ByAddress<Vec<Card>> {
+    pub(crate) fn cards(&self) -> ByAddress<Vec<Card>> {
         self.cards.get_or_init(|| ByAddress::new(Card::all())).clone()
-    }
-
-    pub(crate) fn open_gallery(&mut self, shelf: Shelf, workspace: &mut Workspace) {
-        workspace.with_workbench(|workbench, _| workbench.reload_storage());
-        self.lessons = ByAddress::new(Lesson::all(&StorageArea::Local));
-        self.open = Some(Dialog::gallery(shelf));
     }
 
     /// Opens a scenario by its index in the gallery.
@@ -404,22 +381,6 @@ impl Dialogs {
             }
             Dialog::Editor => ("Scenario editor", "wide", self.editor.view(notice, &intent)),
             Dialog::Experiments => ("Experiments", "wide", self.experiment.view(system, intent)),
-            Dialog::Gallery { shelf, query } => {
-                let exercises = workspace.workbench.as_ref().map(|it| it.exercises());
-                let body = html! {
-                    <Gallery
-                        shelf={*shelf}
-                        query={query.clone()}
-                        lessons={self.lessons.clone()}
-                        cards={self.cards()}
-                        exercises={exercises.unwrap_or_default()}
-                        system={system.title}
-                        {notice}
-                        {intent}
-                    />
-                };
-                ("Learn", "wide", body)
-            }
             Dialog::GivenState(text) => {
                 return given_state::content(run, text.clone(), notice, intent);
             }

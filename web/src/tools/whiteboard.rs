@@ -5,6 +5,7 @@
 
 mod author;
 pub(crate) mod challenge;
+mod faults;
 mod help;
 pub(crate) mod lists;
 pub(crate) mod overlay;
@@ -23,7 +24,7 @@ use view_model::{Frame, Selection, Sentence};
 
 use crate::base::ByAddress;
 use crate::features::caption::CaptionText;
-use crate::features::faults::selection::SELECTION_BUTTONS;
+use crate::features::faults::SELECTION_BUTTONS;
 use crate::pane::Pane;
 use crate::session::intervention::Intervention;
 use crate::ui::effect::{Effect, Effects, JobKind};

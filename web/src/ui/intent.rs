@@ -10,6 +10,7 @@ mod diagram;
 mod dialog;
 mod fault;
 mod key;
+mod learn;
 mod page;
 mod playback;
 mod playground;
@@ -33,6 +34,7 @@ pub(crate) use self::dialog::{
     ToolAction, ToolIntent,
 };
 pub(crate) use self::fault::{FaultAction, FaultIntent};
+pub(crate) use self::learn::LearnAction;
 pub(crate) use self::page::{Arrows, PageAction, SingleKeys};
 pub(crate) use self::playback::{PlaybackAction, PlaybackIntent, QuestionAction};
 pub(crate) use self::playground::PlaygroundIntent;
@@ -64,6 +66,8 @@ pub(crate) enum Intent {
     Deck(DeckIntent),
     Workbench(WorkbenchIntent),
     Dialog(DialogIntent),
+    /// Changes the text in the search field of Learn.
+    Search(String),
     Tool(ToolIntent),
     SingleKeys(SingleKeys),
     Arrows(Arrows),
@@ -89,11 +93,18 @@ impl Intent {
             self,
             Self::Dismiss
                 | Self::Run(RunIntent::Home)
+                | Self::Search(_)
                 | Self::Do(
                     Action::Page(Escape | FullScreen | OpenFile | Theme)
+                        | Action::Learn(_)
                         | Action::Playback(PlaybackAction::PlayPause)
                 )
         )
+    }
+
+    /// Whether Learn stays unless this opens a run, so that a link with a mistake can be corrected.
+    pub(crate) const fn keeps_learn_page(&self) -> bool {
+        matches!(self, Self::Run(RunIntent::Open(_)) | Self::Workbench(WorkbenchIntent::Forget(_)))
     }
 
     /// Whether this selects something in the picture.
@@ -124,7 +135,7 @@ impl Intent {
 
     /// Whether this is a toggle or a repeatable step, after which its menu stays open.
     pub(crate) const fn keeps_menu_open(&self) -> bool {
-        use PlaybackAction::{NextKeyEvent, PreviousKeyEvent};
+        use PlaybackAction::{NextKeyEvent, PreviousKeyEvent, StepBack, StepForward};
         matches!(
             self,
             Self::Playback(PlaybackIntent::Speed(_))
@@ -140,7 +151,9 @@ impl Intent {
                 ))
                 | Self::Do(
                     Action::Page(PageAction::WaitAtStops | PageAction::Theme)
-                        | Action::Playback(NextKeyEvent | PreviousKeyEvent)
+                        | Action::Playback(
+                            NextKeyEvent | PreviousKeyEvent | StepBack | StepForward
+                        )
                 )
         )
     }

@@ -30,15 +30,10 @@ impl Menu {
         label: Html,
         body: impl FnOnce() -> Html,
     ) -> Html {
-        let onkeydown = |event: KeyboardEvent| {
-            if !events::is_in_select(&event) {
-                document::focus_by_arrow_key(&event, ITEMS);
-            }
-        };
         let is_rendered = self.0.setter();
         let render_body = Callback::from(move |()| is_rendered.set(true));
         html! {
-            <div class="menu-room" {onkeydown}>
+            <div class="menu-room" onkeydown={follow_arrow_key}>
                 <button
                     type="button"
                     id={format!("{id}-button")}
@@ -52,6 +47,18 @@ impl Menu {
                 <div {id} class="popover" popover="auto">if *self.0 { { body() } }</div>
             </div>
         }
+    }
+}
+
+/// A popover that a button elsewhere opens.
+pub(crate) fn popover(id: String, body: Html) -> Html {
+    html! { <div {id} class="popover" popover="auto">{ body }</div> }
+}
+
+#[expect(clippy::needless_pass_by_value, reason = "it is a listener")]
+fn follow_arrow_key(event: KeyboardEvent) {
+    if !events::is_in_select(&event) {
+        document::focus_by_arrow_key(&event, ITEMS);
     }
 }
 

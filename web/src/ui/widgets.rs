@@ -217,6 +217,27 @@ pub(crate) fn open_link_on_submit(
     })
 }
 
+/// An icon of `icons.css`. It has no name if the text has none.
+pub(crate) fn icon(name: &str) -> Html {
+    html! { if !name.is_empty() { <i class={format!("icon icon-{name}")} /> } }
+}
+
+/// The content of a button. The class `is-bare` leaves its label to screen readers.
+pub(crate) fn with_icon(name: &str, label: &str) -> Html {
+    html! { <>{ icon(name) }<span class="label">{ label.to_owned() }</span></> }
+}
+
+/// Like [`button`], with an icon before its label.
+pub(crate) fn labelled_icon_button(
+    action: impl Into<Action>,
+    name: &str,
+    class: &'static str,
+    intent: &Callback<Intent>,
+) -> Html {
+    let row = action_info(action);
+    icon_button(row.action, row.label, class, with_icon(name, row.label), intent)
+}
+
 /// A button with an icon instead of a label.
 pub(crate) fn icon_button(
     action: impl Into<Action>,

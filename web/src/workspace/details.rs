@@ -19,7 +19,7 @@ impl Workspace {
     /// Whether the browser remembers that Details is open. On a phone it covers half the picture,
     /// and what a reader does in somebody's article says nothing about the page itself.
     pub(crate) fn keeps_details(&self) -> bool {
-        !self.is_home
+        self.shows_player()
             && !self.view.is_lecture
             && !self.environment.is_embedded()
             && !(self.view.is_narrow)()

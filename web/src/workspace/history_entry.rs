@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::Workspace;
 use super::edited_slide::TalkPart;
 use super::open::NO_STORED_DECK;
+use crate::features::playground::show::Show;
 use crate::pane::run::{self, Origin, Run};
 use crate::ui::effect::{Derived, Effects};
 use crate::ui::intent::{Code, WorkbenchIntent};
@@ -36,12 +37,22 @@ pub(crate) struct HistoryEntry {
     /// What it is of the user's talk, if anything.
     #[serde(default)]
     talk: Option<TalkPart>,
-    /// The id of the experiment that a playground suggests.
+    /// The id of the experiment that the user has chosen in a playground.
     #[serde(default)]
     experiment: Option<String>,
+    /// The time at which **Show me** has paused on the answer to that experiment, if it has.
+    #[serde(default)]
+    answer_us: Option<u64>,
+    /// The text in the search field, if this is the page Learn.
+    #[serde(default)]
+    query: Option<String>,
 }
 
 impl HistoryEntry {
+    pub(super) const fn is_learn(&self) -> bool {
+        self.query.is_some()
+    }
+
     pub(crate) fn of_link(fragment: String, deck: Option<String>) -> Self {
         Self { fragment, deck, ..Self::default() }
     }
@@ -56,6 +67,8 @@ impl HistoryEntry {
             needs_timeline: self.needs_timeline,
             talk: self.talk,
             experiment: self.experiment,
+            answer_us: self.answer_us,
+            query: self.query,
         }
     }
 }
@@ -71,6 +84,8 @@ pub(crate) struct ParsedEntry {
     needs_timeline: Option<bool>,
     talk: Option<TalkPart>,
     experiment: Option<String>,
+    answer_us: Option<u64>,
+    query: Option<String>,
 }
 
 impl ParsedEntry {
@@ -85,6 +100,14 @@ impl ParsedEntry {
 
 impl Workspace {
     pub(crate) fn history_entry(&self) -> HistoryEntry {
+        if let Some(learn) = &self.learn {
+            let (link, query) = (learn.shelf.link().to_owned(), Some(learn.query.clone()));
+            return HistoryEntry {
+                address: link.clone(),
+                query,
+                ..HistoryEntry::of_link(link, None)
+            };
+        }
         if self.is_home {
             return HistoryEntry { is_home: true, ..HistoryEntry::default() };
         }
@@ -98,12 +121,14 @@ impl Workspace {
             is_playing: self.session.player.will_play(),
             has_invalid_code: self.pane().run.code_error().is_some(),
             is_home: false,
+            answer_us: self.pane().answered.map(|_| self.session.at_us()),
+            query: None,
             needs_timeline: Some(self.view.needs_timeline),
             talk: self.talk_part(),
             experiment: self
                 .playgrounds
-                .suggested(self.pane())
-                .map(|(experiment, _)| experiment.id.to_owned()),
+                .experiment(self.pane())
+                .map(|experiment| experiment.data.id.to_owned()),
         }
     }
 
@@ -116,7 +141,13 @@ impl Workspace {
             needs_timeline,
             talk,
             experiment,
+            answer_us,
+            query,
         } = entry;
+        if let LinkContent::Learn(shelf) = link.content {
+            self.open_learn(shelf, fx);
+            return self.search(query.clone().unwrap_or_default(), fx);
+        }
         let result = if let LinkContent::Deck(deck) = &link.content {
             self.open_linked_deck(deck, link.options, fx).and_then(|()| {
                 runs.as_ref().map_or(Ok(()), |runs| self.restore_changed_slide(runs, fx))
@@ -132,6 +163,11 @@ impl Workspace {
         }
         if let Some(id) = experiment {
             self.playgrounds.choose_experiment(id, &mut self.session.runs.active, fx);
+        }
+        if let Some(at_us) = *answer_us
+            && let Some(chosen) = self.playgrounds.experiment(self.pane())
+        {
+            self.playgrounds.show = Some(Show::at_answer(chosen.data, self.pane(), at_us));
         }
         if let Some(needs_timeline) = *needs_timeline {
             fx.take_stale(Derived::Timeline);

@@ -10,7 +10,7 @@ use crate::ui::effect::{Derived, Effect, Effects};
 impl Workspace {
     /// Follows the logo. What was open stays in the tab's history, so Back returns to it.
     pub(crate) fn go_home(&mut self, fx: &mut Effects) {
-        if !self.is_home {
+        if !self.is_home || self.learn.is_some() {
             self.replaced = Some(self.history_entry());
             self.previous_runs.remember(&self.session.runs.active.run);
             self.open_home(fx);
@@ -21,7 +21,7 @@ impl Workspace {
     pub(crate) fn open_home(&mut self, fx: &mut Effects) {
         self.view = ViewState::new(self.environment.is_narrow);
         self.load(default_run(), fx);
-        self.is_home = true;
+        (self.is_home, self.learn) = (true, None);
         self.heed_reduced_motion(fx);
     }
 
@@ -32,11 +32,11 @@ impl Workspace {
         }
     }
 
-    /// Shows the full player, if the home page is shown. Back returns to that.
+    /// Shows the full player, if the home page or Learn is shown. Back returns to that.
     pub(crate) fn leave_home(&mut self, fx: &mut Effects) {
-        if self.is_home {
+        if !self.shows_player() {
             self.replaced = Some(self.history_entry());
-            self.is_home = false;
+            (self.is_home, self.learn) = (false, None);
             fx.invalidate(Derived::Title);
         }
     }
@@ -156,15 +156,13 @@ mod tests {
 
     #[test]
     fn every_link_opens_and_leaves_home_page_in_history() {
-        // One card opens an exercise.
-        crate::test_support::install_engine();
         let links = CARDS.iter().map(|card| card.link.to_owned()).chain([lesson_link()]);
         for link in links {
             let mut workspace = home();
             let fx = &mut Effects::default();
             workspace.open_link(&Link::parse(&link), fx).unwrap();
             workspace.refresh(fx);
-            assert!(!workspace.is_home, "{link}");
+            assert!(!workspace.is_home || workspace.learn.is_some(), "{link}");
             let previous = Destination::of_entry(workspace.replaced.unwrap());
             assert!(previous == Destination::Home, "{link}");
         }

@@ -3,7 +3,7 @@
 use view_model::Selection;
 
 use super::{Restart, Workspace};
-use crate::features::faults::selection::SELECTION_BUTTONS;
+use crate::features::faults::SELECTION_BUTTONS;
 use crate::ports::focus;
 use crate::ui::effect::{Derived, Effect, Effects};
 use crate::ui::intent::{

@@ -235,11 +235,13 @@ impl Workspace {
                 // The rules stay open from one playground to the next.
                 self.view.rules.is_open =
                     options.rules || self.playground().is_some() && self.view.rules.is_open;
-                // An experiment is written for a new run, and not for one that the user has left.
-                if let (Some(_), Some(listing)) = (experiment, catalog::listing(name)) {
-                    self.playgrounds.forget(listing.name);
-                }
-                self.open_playground(name, fx).map_err(|cause| report(failure(cause), fx))?;
+                // An experiment is written for a run in which nothing has happened.
+                let opened = if experiment.is_some() {
+                    catalog::playground::start(name).and_then(|run| self.enter_playground(run, fx))
+                } else {
+                    self.open_playground(name, fx)
+                };
+                opened.map_err(|cause| report(failure(cause), fx))?;
                 if options.arrangement.is_some() {
                     self.view.pin_arrangement(options.arrangement);
                 }
@@ -263,6 +265,7 @@ impl Workspace {
             LinkContent::ExerciseFile(text) => {
                 self.update_workbench(WorkbenchIntent::open_exercise(text), fx)?;
             }
+            LinkContent::Learn(shelf) => self.open_learn(*shelf, fx),
             // As an input of its own, it waits for the code of the editor.
             LinkContent::TalkEditor => {
                 fx.push(Effect::SendLater(0, Intent::of(DialogAction::NewTalk)));

@@ -10,7 +10,7 @@ use system_api::Playground;
 use super::Workspace;
 use crate::features::playground::show::{self, Show, Turn};
 use crate::pane::run::Origin;
-use crate::ui::effect::{Effect, Effects};
+use crate::ui::effect::{Derived, Effect, Effects};
 use crate::ui::intent::{MainView, PlaybackAction, PlaygroundIntent};
 
 impl Workspace {
@@ -22,8 +22,12 @@ impl Workspace {
     pub(crate) fn open_playground(&mut self, name: &str, fx: &mut Effects) -> Result<(), String> {
         let system = playground::listing(name)?.name;
         let is_other_playground = self.session.is_free() && self.pane().run.system.name != system;
+        if self.learn.is_some() && self.session.is_free() && !is_other_playground {
+            self.close_learn(fx);
+            return Ok(());
+        }
         // The tabs and the home page return to a run. A lesson's or a link's playground is a new one.
-        if !is_other_playground && !self.is_home {
+        if !is_other_playground && self.shows_player() {
             self.playgrounds.forget(system);
         }
         let saved = self.playgrounds.take(system)?;
@@ -99,13 +103,15 @@ impl Workspace {
             PlaygroundIntent::Network(command) => self.session.inject(&command, fx),
             PlaygroundIntent::AddCandidate => self.session.add_candidate(fx),
             PlaygroundIntent::Button(id) => show::press_button(id, &mut self.session, fx),
-            PlaygroundIntent::NextExperiment => {
-                let Some(playground) = self.playground() else { return };
-                let next = self.playgrounds.experiment(playground, self.pane()).number;
-                self.playgrounds.turn_to(next, &mut self.session.runs.active);
+            PlaygroundIntent::Try(index) => {
+                self.start_experiment(index, fx);
                 self.playgrounds.skip_to_experiment(&mut self.session, fx);
             }
-            PlaygroundIntent::ShowMe => self.show_experiment(fx),
+            PlaygroundIntent::ShowMe(index) => self.show_experiment(index, fx),
+            PlaygroundIntent::CloseExperiment => {
+                self.playgrounds.close_experiment(&mut self.session.runs.active);
+                fx.invalidate(Derived::Panels);
+            }
             PlaygroundIntent::StopShow => {
                 self.playgrounds.end_show(&mut self.session.runs.active);
                 self.session.pause(fx);
@@ -123,9 +129,11 @@ impl Workspace {
         turn
     }
 
-    fn show_experiment(&mut self, fx: &mut Effects) {
-        let Some((experiment, ready_us)) = self.playgrounds.suggested(self.pane()) else { return };
-        let saved = playground::start_for(self.pane().run.system.name, experiment);
+    /// Opens the run for which the experiment with this index is written, and shows its task.
+    fn start_experiment(&mut self, index: usize, fx: &mut Effects) {
+        let Some(playground) = self.playground() else { return };
+        let saved =
+            playground::start_for(self.pane().run.system.name, &playground.experiments[index]);
         let Some(mut saved) = fx.report(saved) else { return };
         saved.names.clone_from(self.pane().run.simulation.names());
         catalog::drop_unused_names(&mut saved);
@@ -135,6 +143,13 @@ impl Workspace {
         } else {
             self.undoably(|page| _ = page.reopen(saved, fx));
         }
+        self.playgrounds.turn_to(index, &mut self.session.runs.active);
+    }
+
+    fn show_experiment(&mut self, index: usize, fx: &mut Effects) {
+        let Some(playground) = self.playground() else { return };
+        let (experiment, ready_us) = (&playground.experiments[index], playground.ready_us);
+        self.start_experiment(index, fx);
         show::arrive(experiment.begins_us(ready_us), &mut self.session, fx);
         show::point(None, &mut self.session.runs.active, fx);
         self.restarts.join_show(&self.session);
@@ -144,14 +159,20 @@ impl Workspace {
     /// What a presenter's remote does: it shows the experiment, holds and resumes it, and after its
     /// answer turns to the next.
     pub(super) fn page_through_experiments(&mut self, fx: &mut Effects) {
+        let Some(playground) = self.playground() else { return };
+        let index = self.playgrounds.experiment(self.pane()).map_or(0, |chosen| chosen.index);
         match &self.playgrounds.show {
             // The harm to cause has taken the place of the experiments.
             None if self.pane().data.frame.bug.is_some() => {
                 self.session.perform(PlaybackAction::PlayPause, fx);
             }
-            None => self.handle_playground(PlaygroundIntent::ShowMe, fx),
+            None => self.handle_playground(PlaygroundIntent::ShowMe(index), fx),
             Some(show) if show.progress().is_none() => {
-                self.handle_playground(PlaygroundIntent::NextExperiment, fx);
+                let next = (index + 1) % playground.experiments.len();
+                self.handle_playground(PlaygroundIntent::Try(next), fx);
+                // The speaker reads out the question first.
+                self.session.finish_seek(fx);
+                self.session.pause(fx);
             }
             Some(_) => self.session.perform(PlaybackAction::PlayPause, fx),
         }

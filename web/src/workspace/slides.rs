@@ -45,7 +45,12 @@ impl Workspace {
         }
         // An embed leaves the focus, and the scroll position, to its host.
         if !self.environment.is_embedded() {
-            fx.push(Effect::FocusAfterRender("do-continue"));
+            // A challenge begins with a node, and its way on only skips it.
+            fx.push(Effect::FocusAfterRender(if self.takes_moves() {
+                "stage"
+            } else {
+                "do-continue"
+            }));
         }
     }
 

@@ -50,6 +50,10 @@ impl Destination {
         }
     }
 
+    pub(crate) fn is_learn(&self) -> bool {
+        self.links().iter().any(|link| matches!(link.content, LinkContent::Learn(_)))
+    }
+
     /// Whether it shows some of the user's talk.
     const fn has_own_talk(&self) -> bool {
         matches!(self, Self::Entry(entry) if entry.has_own_talk())
@@ -91,8 +95,10 @@ impl Launch {
     }
 
     /// Whether nothing asks for a run or a view.
-    const fn is_plain(&self) -> bool {
-        matches!(self.destination, None | Some(Destination::Home))
+    fn is_plain(&self) -> bool {
+        // The home page waits behind Learn.
+        let is_home = |to: &Destination| *to == Destination::Home || to.is_learn();
+        self.destination.as_ref().is_none_or(is_home)
             && !self.is_lecture
             && !self.needs_stored_entry
     }
@@ -147,6 +153,7 @@ impl Workspace {
             playgrounds: Playgrounds::default(),
             view,
             is_home: launch.is_plain() && !environment.is_embedded(),
+            learn: None,
             strips: Strips::default(),
             announcer: Announcer::default(),
             links: PageLinks::new(environment.base_url.clone()),

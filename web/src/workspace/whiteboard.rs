@@ -6,6 +6,7 @@ use run_format::Arrangement;
 use super::Workspace;
 use crate::session::player::Mode;
 use crate::ui::effect::Effects;
+use crate::ui::intent::PlaygroundIntent;
 
 impl Workspace {
     /// Whether the page offers moves.
@@ -13,7 +14,7 @@ impl Workspace {
         self.pane().run.takes_moves() && self.session.runs.comparison.is_none() && !self.is_card()
     }
 
-    /// Switches where the run is. Undo switches back.
+    /// Switches where the run is, unless it has only shown its opening. Undo switches back.
     pub(super) fn toggle_whiteboard(&mut self, fx: &mut Effects) {
         if self.session.runs.comparison.is_some() {
             return fx.notify("The whiteboard has room for one run. End the comparison first");
@@ -23,6 +24,14 @@ impl Workspace {
             self.session.inject("live", fx);
             self.session.play();
         } else {
+            // The requests with which a playground opens are not the user's, and Paxos decides only once.
+            let has_opening = self.playground().is_some_and(|own| !own.opening.is_empty());
+            let has_acted =
+                self.pane().data.frame.can_undo || self.session.player.is_paused_by_user;
+            if has_opening && !has_acted {
+                self.handle_playground(PlaygroundIntent::StartOver, fx);
+                self.session.finish_seek(fx);
+            }
             self.session.inject("whiteboard", fx);
             // The list of moves takes the room of a second view.
             if self.arrangement() == Arrangement::Both {

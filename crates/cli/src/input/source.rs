@@ -292,7 +292,7 @@ fn validate(content: &LinkContent, part: Part<'_>, prefix: &str) -> Result<Input
                 &"This is an exercise. Enter it as --exercise, with --node FILE.js",
             ));
         }
-        LinkContent::StoredDeck(_) | LinkContent::TalkEditor => {
+        LinkContent::StoredDeck(_) | LinkContent::TalkEditor | LinkContent::Learn(_) => {
             unreachable!("only the page reads these addresses")
         }
         LinkContent::Unreadable(text) => return Err(failure(&text.error())),

@@ -115,7 +115,7 @@ pub use paste::{
     Layout, PastedLine, QUEUED, Syntax, Token, is_dash, is_move, may_be_several, may_be_stored,
     read_commands, requote,
 };
-pub use playground::{ClusterButton, Membership, Playground, Switch};
+pub use playground::{ClusterButton, Job, Membership, Playground, Switch};
 #[cfg(debug_assertions)]
 pub use precompile::precompile;
 pub use presentation::{Presentation, lease_gauge, message_facts, note_data, note_text};

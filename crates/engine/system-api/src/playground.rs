@@ -17,6 +17,11 @@ pub struct Playground {
     pub seed: Option<u64>,
     /// The command that every client runs before it opens. `{number}` is that of the client.
     pub first_command: Option<&'static str>,
+    /// The commands that are on their way when a visitor arrives, so that the picture is not empty.
+    /// An experiment and **Start over** begin without them.
+    pub opening: &'static [&'static str],
+    /// The first buttons of the dock, while nothing is selected.
+    pub jobs: [Job; 2],
     /// The time at which it opens. Unless that is 0, a cluster of any size has started by then.
     pub ready_us: u64,
     /// How many times slower than real time it runs while nothing new is about to happen.
@@ -30,7 +35,7 @@ pub struct Playground {
     pub deployment: Option<&'static str>,
     /// Whether a wide window opens with the figure beside the cluster.
     pub opens_with_figure: bool,
-    /// The settings that are switched on and off below the picture.
+    /// The settings that are switched on and off in **Set up**.
     pub switches: &'static [Switch],
     /// What the field beside the actions offers for one request after the other: `x = 7`, or only a
     /// value.
@@ -57,6 +62,8 @@ impl Playground {
         settings: &[],
         seed: None,
         first_command: None,
+        opening: &[],
+        jobs: [Job::WRITE, Job::Pause],
         ready_us: 10_000,
         slowdown: 60,
         waits_ms: 3_000,
@@ -82,6 +89,29 @@ impl Playground {
     pub fn has_only_candidates(&self) -> bool {
         self.join.is_some() && self.join == self.first_command
     }
+}
+
+/// A button that finds its own node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Job {
+    /// Presses the button of a node that offers it now.
+    Press {
+        /// The [verb](Button::verb) of that button.
+        verb: &'static str,
+        /// Its text, in which `{node}` is the node and `{text}` the next of [`Playground::examples`].
+        label: &'static str,
+    },
+    /// Lets a client join the election.
+    AddCandidate,
+    /// Pauses whoever leads or holds the lock, or resumes a paused node.
+    Pause,
+}
+
+impl Job {
+    /// Writes the next example.
+    pub const WRITE: Self = Self::Press { verb: "put", label: "Write {text}" };
+    /// Lets a server run for leader.
+    pub const TIME_OUT: Self = Self::Press { verb: "timeout", label: "Time out {node}" };
 }
 
 /// A button that acts on several nodes at once.

@@ -1,10 +1,13 @@
 //! What the home page says about the systems, and where it leads.
 //!
-//! The cards show systems whose code the page has yet to download. So their pictures are files that
-//! `synod draw` has written, and `crates/cli/tests/results.rs` keeps them up to date.
+//! The pictures of the cards have no text, so that they can be read at any size. Each line of one
+//! has the classes of a path, a colon, and its outline in a box of 220 by 120. The page's style
+//! sheet has the colours.
 
 use playback::{OpensAt, Seek, Simulation, TargetEvent};
 use run_format::{SavedRun, file};
+
+use crate::links::Shelf;
 
 /// The time by which the default run has answered its first request.
 const FIRST_REPLY_US_MAX: u64 = 10_000_000;
@@ -17,8 +20,8 @@ const FIRST_CRASH_US: u64 = 400_000;
 pub const HEADING: [&str; 2] = ["Break a cluster.", "See why it holds."];
 
 /// The sentence that says what Synod is.
-pub const SUMMARY: &str = "Synod simulates distributed systems such as Raft, ZooKeeper and Paxos: \
-    crash a server, cut the network, and see what happens.";
+pub const SUMMARY: &str = "Raft, Paxos and ZooKeeper, running in your browser. Crash a server, cut \
+    the network, and share the exact run as a link.";
 
 /// The link that is suggested after the leader's crash.
 pub const AFTER_CRASH: &str = PARTITION.link;
@@ -32,40 +35,8 @@ pub struct Card {
     pub subject: &'static str,
     /// The fragment that it links to.
     pub link: &'static str,
-    /// What it shows above its text.
-    pub preview: Preview,
-}
-
-/// The picture of a card.
-#[derive(Debug)]
-pub enum Preview {
-    /// A moment of the linked run.
-    Drawing {
-        /// The name of its files in `pictures`, before `-light.svg` and `-dark.svg`.
-        name: &'static str,
-        /// The scenario that it shows.
-        scenario: &'static str,
-        /// The time, as `synod draw` takes it.
-        at: &'static str,
-        /// The SVG document for the light theme.
-        light: &'static str,
-        /// The SVG document for the dark theme.
-        dark: &'static str,
-    },
-    /// Some lines of code.
-    Code(&'static str),
-}
-
-macro_rules! drawing {
-    ($name:literal of $scenario:literal at $at:literal) => {
-        Preview::Drawing {
-            name: $name,
-            scenario: $scenario,
-            at: $at,
-            light: include_str!(concat!("../pictures/", $name, "-light.svg")),
-            dark: include_str!(concat!("../pictures/", $name, "-dark.svg")),
-        }
-    };
+    /// The picture above its text.
+    pub picture: &'static str,
 }
 
 const ELECTION: Card = Card {
@@ -73,56 +44,40 @@ const ELECTION: Card = Card {
     subject: "ZooKeeper's election tree",
     // The scenario begins with an empty tree, and this slide with the whole queue.
     link: "#deck=zookeeper&slide=election&stop=1",
-    preview: drawing!("election" of "election" at "3240ms"),
+    picture: include_str!("../pictures/election.txt"),
 };
 
 const PARTITION: Card = Card {
     question: "Can there be two leaders?",
     subject: "Raft in a network partition",
     link: "#scenario=minority-leader",
-    preview: drawing!("partition" of "minority-leader" at "486ms"),
-};
-
-const BYZANTINE: Card = Card {
-    question: "What if a server lies?",
-    subject: "Byzantine faults in PBFT",
-    link: "#scenario=two-stories",
-    preview: drawing!("byzantine" of "two-stories" at "33ms"),
-};
-
-const OUTAGES: Card = Card {
-    question: "What breaks in real life?",
-    subject: "Five real cases, replayed",
-    link: "#deck=outages",
-    preview: drawing!("outage" of "half-a-switch" at "2500ms"),
+    picture: include_str!("../pictures/partition.txt"),
 };
 
 const CHALLENGES: Card = Card {
     question: "Can you break it?",
     subject: "Challenges",
     link: crate::challenges::LINK,
-    preview: Preview::Code(
-        "timeout s1 heard by s2\ntimeout s3 heard by s4\n\n✓ One term has two leaders.",
-    ),
+    picture: include_str!("../pictures/logs.txt"),
 };
 
-const EXERCISE: Card = Card {
+const EXERCISES: Card = Card {
     question: "Can you write Raft?",
-    subject: "Five exercises in JavaScript",
-    link: "#exercise=raft",
-    preview: Preview::Code(
-        "\
-function onRequestVote(node, from) {
-  const granted = votedFor === null;
-  if (granted) {
-    votedFor = from;
-    persist(node);
-  }",
-    ),
+    subject: "Exercises in JavaScript",
+    link: Shelf::Exercises.link(),
+    picture: include_str!("../pictures/ring.txt"),
 };
 
 /// The cards, in the order of the page.
-pub static CARDS: [Card; 6] = [ELECTION, PARTITION, BYZANTINE, OUTAGES, CHALLENGES, EXERCISE];
+pub static CARDS: [Card; 4] = [ELECTION, PARTITION, CHALLENGES, EXERCISES];
+
+/// The pictures for the first lessons of the course.
+pub const TOPIC_PICTURES: [&str; 4] = [
+    PARTITION.picture,
+    EXERCISES.picture,
+    include_str!("../pictures/ballots.txt"),
+    ELECTION.picture,
+];
 
 /// The link to the first lesson of the course.
 pub fn lesson_link() -> String {

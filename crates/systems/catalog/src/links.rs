@@ -17,6 +17,7 @@ mod changes;
 mod link;
 mod needs;
 mod options;
+mod shelf;
 
 use std::cell::RefCell;
 
@@ -32,6 +33,7 @@ pub use self::link::{
 };
 pub use self::needs::{systems_of_deck, systems_of_lessons};
 pub use self::options::LinkOptions;
+pub use self::shelf::Shelf;
 use crate::audience::{RunPair, Shared};
 use crate::decks::{self, Runs};
 
@@ -186,6 +188,7 @@ fn labelled_runs(content: &LinkContent) -> Option<Vec<(String, SavedRun)>> {
         | LinkContent::ExerciseFile(_)
         | LinkContent::Playground(..)
         | LinkContent::TalkEditor
+        | LinkContent::Learn(_)
         | LinkContent::Unreadable(_) => return None,
     };
     Some(match second {

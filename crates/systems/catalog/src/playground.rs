@@ -36,9 +36,20 @@ pub fn listing(name: &str) -> Result<&'static Listing, String> {
     })
 }
 
-/// The run with which a playground opens. The error is a message for the user.
+/// The run of a playground in which nobody has asked for anything. The error is a message for the
+/// user.
 pub fn start(name: &str) -> Result<SavedRun, String> {
     restart(with_defaults(name)?)
+}
+
+/// The same as a visitor finds it, with the [first requests](Playground::opening) on their way.
+pub fn opening(name: &str) -> Result<SavedRun, String> {
+    let mut run = start(name)?;
+    let playground = playground_of(&run)?;
+    let at_us = playground.ready_us;
+    let request = |command: &&str| Action::new(Trigger::At(at_us), command, "");
+    run.script.extend(playground.opening.iter().map(request));
+    saved_at(&run, at_us)
 }
 
 /// The same with the settings that an experiment needs.

@@ -145,6 +145,7 @@ fn kind(link: &Link) -> &'static str {
         LinkContent::Exercise(_) => "exercise",
         LinkContent::ExerciseFile(_) => "exercise file",
         LinkContent::TalkEditor => "talk editor",
+        LinkContent::Learn(_) => "learn",
         LinkContent::Unreadable(_) => "unreadable",
     }
 }

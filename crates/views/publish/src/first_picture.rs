@@ -24,13 +24,13 @@ use crate::player::SlidePlayer;
 use crate::web_links;
 
 /// The room of the picture in windows of 1280 × 800 and 360 × 740. In others it is scaled.
-const HOME_ROOMS: [(f64, f64); 2] = [(635.0, 470.0), (360.0, 310.0)];
-const PLAYGROUND_ROOMS: [(f64, f64); 2] = [(1024.0, 430.0), (360.0, 373.0)];
-const COVER_ROOMS: [(f64, f64); 2] = [(580.0, 541.0), (360.0, 292.0)];
+const HOME_ROOMS: [(f64, f64); 2] = [(662.0, 501.0), (360.0, 310.0)];
+const PLAYGROUND_ROOMS: [(f64, f64); 2] = [(998.0, 465.0), (360.0, 499.0)];
+const COVER_ROOMS: [(f64, f64); 2] = [(640.0, 541.0), (360.0, 292.0)];
 
 /// The first picture of the home page.
 pub fn of_home() -> Value {
-    let card = |it: &catalog::home::Card| json!([it.link, it.question, it.subject]);
+    let card = |it: &catalog::home::Card| json!([it.link, it.question, it.subject, it.picture]);
     let cards: Vec<Value> = CARDS.iter().map(card).collect();
     let home =
         json!({ "heading": HEADING, "summary": SUMMARY, "lesson": lesson_link(), "cards": cards });
@@ -40,7 +40,7 @@ pub fn of_home() -> Value {
 /// The cluster of the home page, as a visitor first sees it.
 pub(crate) fn home_player() -> SlidePlayer {
     let mut slide: Slide = Content::Run(Box::new(((DEFAULT_SYSTEM.default_run)(), None))).into();
-    slide.presentation.hide = Some(vec![Detail::Logs]);
+    slide.presentation.hide = Some(vec![Detail::Logs, Detail::Clients]);
     let mut player = SlidePlayer::open(&slide).expect("the default run is valid");
     seek_first_reply(player.simulation());
     player
@@ -48,7 +48,7 @@ pub(crate) fn home_player() -> SlidePlayer {
 
 /// That of the playground of a system.
 pub fn of_playground(system: &Listing) -> Value {
-    let run = playground::start(system.name).expect("every listed system has a playground");
+    let run = playground::opening(system.name).expect("every listed system has a playground");
     let playground = system.entry().and_then(|entry| entry.system.spec().playground);
     let playground = playground.expect("it has just started");
     let title = run.title.clone();

@@ -10,6 +10,9 @@ const KEY_PREFIX: &str = "synod.lesson/";
 /// Has the id of each challenge that was won, on a line of its own.
 const WINS: &str = "synod.challenges";
 
+/// Has the name of the built-in deck that was shown last.
+const LATEST: &str = "synod.latest";
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Progress {
     /// The reader has seen at most the title slide.
@@ -45,12 +48,21 @@ impl Progress {
 
 /// Records that the current slide was shown, if the deck is a built-in one.
 pub(crate) fn record(store: &impl Store, deck: &OpenDeck) {
-    let Some(key) = deck.built_in.map(key) else { return };
+    let Some(name) = deck.built_in else { return };
+    let key = key(name);
+    store.write(LATEST, name);
     let current = deck.ids[deck.index].as_str();
     let record = store.read(&key).unwrap_or_default();
     let ids: Vec<&str> = record.lines().filter(|id| *id != current).chain([current]).collect();
     // Without storage, the course shows no progress.
     let _is_stored = store.write(&key, &ids.join("\n"));
+}
+
+/// The name of the built-in deck that was shown last, and the id of its slide.
+pub(crate) fn latest(store: &impl Store) -> Option<(String, String)> {
+    let name = store.read(LATEST)?;
+    let slide = store.read(&key(&name))?.lines().next_back()?.to_owned();
+    Some((name, slide))
 }
 
 /// The ids of the built-in challenges that the reader has won.

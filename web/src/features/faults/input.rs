@@ -2,7 +2,7 @@
 
 use playback::RunEdit;
 
-use super::partition::{PartitionEdit, heal_wall};
+use super::partition::PartitionEdit;
 use crate::session::Session;
 use crate::session::intervention::Intervention;
 use crate::ui::effect::Effects;
@@ -45,7 +45,10 @@ impl FaultIntent {
                 }
             }
             Self::Partition(names) => PartitionEdit::Split(names).apply(session, fx),
-            Self::HealWall(client) => heal_wall(client, session, fx),
+            Self::InBothRuns(own, other) => {
+                let result = session.intervene(&Intervention::in_both_runs(&own, other), fx);
+                fx.report(result);
+            }
             Self::AddCandidate => session.add_candidate(fx),
         }
     }

@@ -1,6 +1,6 @@
 //! Partitions by gesture or key: cutting the network, and moving a node to another side.
 
-use scene::{ActorId, Group, Scene};
+use scene::{ActorId, Scene};
 use view_model::{MenuAction, Selection};
 
 use crate::session::Session;
@@ -158,26 +158,6 @@ impl NodeMove {
             }
         }
     }
-}
-
-/// Removes the wall before a client, and leaves other walls. Without a client, heals the network.
-pub(super) fn heal_wall(client: Option<ActorId>, session: &mut Session, fx: &mut Effects) {
-    match client.and_then(|id| move_to_servers(id, scene(session))) {
-        Some(node_move) => node_move.apply(session, fx),
-        None => session.inject("heal all", fx),
-    }
-}
-
-/// The move of a client's whole side to the side with the most servers.
-fn move_to_servers(client: ActorId, scene: &Scene) -> Option<NodeMove> {
-    let sides = &scene.partition.sides;
-    let servers_on = |side: &usize| {
-        let servers = scene.actors.iter().filter(|actor| actor.group == Group::Server);
-        servers.filter(|actor| sides[*side].actors.contains(&actor.id)).count()
-    };
-    let own = scene.partition.side_of(client)?;
-    let target = (0..sides.len()).max_by_key(servers_on).filter(|side| *side != own)?;
-    NodeMove::new(sides[own].actors.clone(), target, scene)
 }
 
 fn scene(session: &Session) -> &Scene {

@@ -7,11 +7,11 @@ use crate::ui::intent::{
     Action, ComparisonIntent, DialogAction, Intent, PageAction, RunAction, ToolAction, ViewAction,
 };
 use crate::ui::menu::{checkbox_item, item, use_menu};
-use crate::ui::widgets::{never_empty, playground_link};
+use crate::ui::widgets::{never_empty, playground_link, with_icon};
 
 /// The buttons for which a narrow header has no room.
 const OF_HEADER: [Action; 3] = [
-    Action::Dialog(DialogAction::Lessons),
+    Action::View(ViewAction::Rules),
     Action::View(ViewAction::Details),
     Action::Page(PageAction::Present),
 ];
@@ -26,6 +26,7 @@ const GROUPS: [&[Action]; 2] = [
     &[
         Action::Dialog(DialogAction::Glossary),
         Action::Dialog(DialogAction::Help),
+        Action::View(ViewAction::Arrange),
         Action::Page(PageAction::Theme),
         Action::Page(PageAction::FullScreen),
     ],
@@ -39,6 +40,8 @@ const ADVANCED: [Action; 3] = [
 
 #[derive(Properties, PartialEq)]
 pub(super) struct ToolsProps {
+    /// Whether the player is on screen.
+    pub(super) has_run: bool,
     /// In a comparison, whether faults are applied to both runs.
     pub(super) is_mirrored: Option<bool>,
     pub(super) intent: Callback<Intent>,
@@ -46,24 +49,18 @@ pub(super) struct ToolsProps {
 
 #[function_component]
 pub(super) fn Tools(props: &ToolsProps) -> Html {
-    let label = html! {
-        <>
-            <span class="tools-label">{ "Tools" }</span>
-            <span class="narrow-only" aria-hidden="true">{ "☰" }</span>
-        </>
-    };
     let menu = use_menu();
-    never_empty(menu.view("tools", "quiet has-arrow", label, || body(props)))
+    never_empty(menu.view("tools", "quiet is-bare", with_icon("ellipsis", "Tools"), || body(props)))
 }
 
-fn body(ToolsProps { is_mirrored, intent }: &ToolsProps) -> Html {
+fn body(ToolsProps { has_run, is_mirrored, intent }: &ToolsProps) -> Html {
     let items =
         |actions: &[Action]| actions.iter().map(|action| item(*action, intent)).collect::<Html>();
     let on_mirror =
         intent.reform(|is_mirrored| Intent::Comparison(ComparisonIntent::Mirror(is_mirrored)));
     html! {
         <>
-            <div class="menu-group narrow-only">{ items(&OF_HEADER) }</div>
+            if *has_run { <div class="menu-group narrow-only">{ items(&OF_HEADER) }</div> }
             if let Some(is_mirrored) = is_mirrored {
                 <div class="menu-group">
                     { checkbox_item(

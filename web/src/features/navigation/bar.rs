@@ -7,7 +7,7 @@ use yew::{Callback, Html, Properties, classes, function_component, html};
 
 use super::{Navigation, Progress};
 use crate::ui::intent::{FaultIntent, Intent, PlaybackAction, RunAction, ToolAction, action_info};
-use crate::ui::widgets::{button, icon_button, on_action};
+use crate::ui::widgets::{button, icon, icon_button, on_action};
 
 /// The longest command that can be the label of a button.
 const COMMAND_CHARS_MAX: usize = 12;
@@ -15,8 +15,11 @@ const COMMAND_CHARS_MAX: usize = 12;
 #[derive(Properties, PartialEq)]
 pub(crate) struct BarProps {
     pub(crate) navigation: Navigation,
-    /// What the reader is choosing from: the faults of the selection, or the answers to a question.
-    pub(crate) choice: Option<Html>,
+    /// The answers to an open question, unless the dock has taken their place.
+    pub(crate) choices: Option<Html>,
+    pub(crate) dock: Option<Html>,
+    /// Whether the dock is there for a selection. Otherwise it gives way where room is short.
+    pub(crate) has_selection: bool,
     /// Why the cluster is stalled, if it is.
     pub(crate) diagnosis: Option<Html>,
     /// What is offered if the stop asks for nothing.
@@ -32,23 +35,36 @@ pub(crate) struct BarProps {
 
 #[function_component]
 pub(crate) fn Bar(props: &BarProps) -> Html {
-    let BarProps { navigation, choice, diagnosis, hint, views, has_timeline, children, intent } =
-        props;
+    let BarProps {
+        navigation,
+        choices,
+        dock,
+        diagnosis,
+        hint,
+        views,
+        has_timeline,
+        children,
+        intent,
+        ..
+    } = props;
     let way_back = RunAction::BackToScript.into();
-    let offers = match (choice, side_buttons(navigation, intent), diagnosis) {
+    let has_choice = choices.is_some() || props.has_selection;
+    let way_on = |buttons| html! { <div class="way-on wide-only">{ buttons }</div> };
+    let buttons = side_buttons(navigation, intent);
+    let offers = if has_choice && navigation.ends_example() {
         // An example may end on the answer to a question, whose choices stay.
-        (Some(choice), buttons, _) if navigation.ends_example() => {
-            html! { <>{ choice.clone() }<div class="way-on wide-only">{ buttons }</div></> }
-        }
+        html! { <>{ choices.clone() }{ way_on(buttons.unwrap_or_default()) }</> }
+    } else if has_choice && navigation.side_actions.contains(&way_back) {
         // The node that was just crashed is still selected, and a speaker needs the way back.
-        (Some(choice), ..) if navigation.side_actions.contains(&way_back) => {
-            let button = button(way_back, "", intent);
-            html! { <>{ choice.clone() }<div class="way-on wide-only">{ button }</div></> }
-        }
-        (Some(choice), ..) => choice.clone(),
-        (None, buttons, _) if navigation.ends_example() => buttons.unwrap_or_default(),
-        (None, None, None) => hint.clone(),
-        (None, buttons, diagnosis) => html! { <>{ buttons }{ diagnosis.clone() }</> },
+        html! { <>{ choices.clone() }{ way_on(button(way_back, "", intent)) }</> }
+    } else if has_choice {
+        choices.clone().unwrap_or_default()
+    } else if navigation.ends_example() {
+        buttons.unwrap_or_default()
+    } else if buttons.is_none() && diagnosis.is_none() {
+        hint.clone()
+    } else {
+        html! { <>{ buttons }{ diagnosis.clone() }</> }
     };
     let (back, play) = (PlaybackAction::PreviousStop, PlaybackAction::PlayPause);
     let mut main = navigation.main;
@@ -59,18 +75,18 @@ pub(crate) fn Bar(props: &BarProps) -> Html {
         main.get_or_insert((play.into(), if navigation.is_playing { "Pause" } else { "Play" }));
     }
     html! {
-        <footer class={classes!("bar", choice.is_some().then_some("has-choice"))}>
-            <div class="bar-offers">{ offers }{ views.clone() }</div>
+        <footer class={classes!("bar", has_choice.then_some("has-choice"))}>
+            <div class="bar-offers">{ dock.clone() }{ offers }{ views.clone() }</div>
             if navigation.main.is_some() {
                 <button
                     type="button"
                     id="do-previous-pause-point"
-                    class="button bar-back"
+                    class="button quiet bar-back"
                     data-repeats=""
                     title={action_info(back).title()}
                     onclick={on_action(back, intent)}
                 >
-                    <span aria-hidden="true">{ "‹" }</span>
+                    { icon("chevron-left") }
                     <span class="bar-label">{ "Back" }</span>
                 </button>
             }
@@ -78,7 +94,9 @@ pub(crate) fn Bar(props: &BarProps) -> Html {
                 { progress(navigation.progress) }
                 { children.clone() }
             </div>
-            if can_pause { { icon_button(play, "Pause", "bar-pause", html! { <i /> }, intent) } }
+            if can_pause {
+                { icon_button(play, "Pause", "quiet bar-pause", icon("pause"), intent) }
+            }
             if let Some(main) = main { { navigation.main_button(main, intent) } }
         </footer>
     }

@@ -1,65 +1,104 @@
-//! The thing to try that the row shows. The user pages through them, and nothing is ticked off.
-//! With an injected bug, it is the harm that the bug can do.
+//! **Try…**, and the line above the dock: the chosen experiment, the harm that an injected bug can
+//! do, or the tally of chaos. Nothing is ticked off.
 
-use view_model::Bug;
-use yew::{Callback, Html, html};
+use system_api::{Experiment, Playground};
+use view_model::{Bug, Frame, InvariantState};
+use yew::{Callback, Html, MouseEvent, html};
 
+use crate::pane::Pane;
 use crate::ui::intent::{Intent, PlaygroundIntent};
+use crate::ui::menu::popover;
+use crate::ui::widgets::{icon, with_icon};
 
 /// One of the experiments of a playground.
 pub(crate) struct ListedExperiment {
-    pub(crate) data: &'static system_api::Experiment,
-    /// Its task and its question, with the user's names for the nodes.
-    pub(crate) text: String,
+    pub(crate) data: &'static Experiment,
+    /// Its place in the list.
+    pub(crate) index: usize,
     /// While **Show me** is on its way to the answer, the number of its step and how many it has.
     pub(crate) progress: Option<(usize, usize)>,
-    pub(crate) number: usize,
-    pub(crate) count: usize,
-    /// Whether the run still has what the user did for an earlier one.
-    pub(crate) needs_new_start: bool,
 }
 
 impl ListedExperiment {
-    pub(crate) fn view(&self, intent: &Callback<Intent>) -> Html {
-        let send =
-            |sent: PlaygroundIntent| intent.reform(move |_| Intent::Playground(sent.clone()));
+    pub(crate) fn line(&self, pane: &Pane, intent: &Callback<Intent>) -> Html {
         // One element is both buttons, so that it keeps the focus.
-        let (id, class, title, label, pressed) = if self.progress.is_some() {
+        let (id, title, label, pressed) = if self.progress.is_some() {
             let title = "End the experiment here, and keep this run";
-            ("stop-show", "button", title, "Stop", PlaygroundIntent::StopShow)
+            ("stop-show", title, "Stop", PlaygroundIntent::StopShow)
         } else {
             let title = "Start again, and watch how it is done. Undo returns to your run";
-            ("show-me", "button primary", title, "Show me", PlaygroundIntent::ShowMe)
+            let label = if pane.answered.is_some() { "Show it again" } else { "Show me" };
+            ("show-me", title, label, PlaygroundIntent::ShowMe(self.index))
         };
+        let onclick = send(pressed, intent);
         html! {
             <div class="experiment">
-                if let Some((step, steps)) = self.progress {
-                    <b id="show-progress">{ format!("Step {step} of {steps}") }</b>
-                } else {
-                    <button
-                        type="button"
-                        id="next-experiment"
-                        title="Show the next thing to try"
-                        onclick={send(PlaygroundIntent::NextExperiment)}
-                    >
-                        { format!("Try {} of {} ›", self.number, self.count) }
-                    </button>
-                }
                 <p aria-live="polite">
-                    if self.needs_new_start {
-                        <button type="button" onclick={send(PlaygroundIntent::StartOver)}>
-                            { "Start over." }
-                        </button>
-                        { " " }
-                    }
-                    { self.text.clone() }
+                    { pane.with_names(self.data.task) }
+                    { " " }
+                    <b>{ pane.with_names(self.data.question) }</b>
                 </p>
-                <button type="button" {id} {class} {title} onclick={send(pressed)}>
-                    { label }
+                if let Some((step, steps)) = self.progress {
+                    <span id="show-progress">{ format!("Step {step} of {steps}") }</span>
+                }
+                <button type="button" {id} class="button small" {title} {onclick}>{ label }</button>
+                <button
+                    type="button"
+                    id="close-experiment"
+                    class="button small quiet is-bare"
+                    onclick={send(PlaygroundIntent::CloseExperiment, intent)}
+                >
+                    { with_icon("x", "Close the experiment") }
                 </button>
             </div>
         }
     }
+}
+
+fn send(pressed: PlaygroundIntent, intent: &Callback<Intent>) -> Callback<MouseEvent> {
+    intent.reform(move |_| Intent::Playground(pressed.clone()))
+}
+
+/// The button that opens the [`list`].
+pub(crate) fn opener(class: &'static str) -> Html {
+    html! {
+        <button type="button" id="try-button" {class} popovertarget="try">
+            { with_icon("flask-conical", "Try…") }
+        </button>
+    }
+}
+
+/// All experiments as questions. A question plays its answer.
+pub(crate) fn list(playground: &Playground, pane: &Pane, intent: &Callback<Intent>) -> Html {
+    let row = |(index, experiment): (usize, &Experiment)| {
+        let question = pane.with_names(experiment.question);
+        html! {
+            <li>
+                <button
+                    type="button"
+                    id={format!("show-{}", experiment.id)}
+                    class="menu-item"
+                    title="Watch the answer. Undo returns to your run"
+                    onclick={send(PlaygroundIntent::ShowMe(index), intent)}
+                >
+                    <b>{ icon("play") }{ question.clone() }</b>
+                    { " " }
+                    <span>{ pane.with_names(experiment.task) }</span>
+                </button>
+                <button
+                    type="button"
+                    id={format!("try-{}", experiment.id)}
+                    class="button small quiet"
+                    aria-label={format!("Do it myself: {question}")}
+                    onclick={send(PlaygroundIntent::Try(index), intent)}
+                >
+                    { "Do it myself" }
+                </button>
+            </li>
+        }
+    };
+    let rows = playground.experiments.iter().enumerate().map(row);
+    popover("try".to_owned(), html! { <ul class="experiments">{ for rows }</ul> })
 }
 
 /// What to cause with a bug, and the way back to the correct protocol.
@@ -70,12 +109,35 @@ pub(crate) fn harm(bug: &Bug, intent: &Callback<Intent>) -> Html {
             <button
                 type="button"
                 id="restore-rule"
-                class="button"
+                class="button small"
                 title="Start again on the correct protocol"
-                onclick={intent.reform(|_| Intent::Playground(PlaygroundIntent::RestoreRule))}
+                onclick={send(PlaygroundIntent::RestoreRule, intent)}
             >
                 { "Restore the rule" }
             </button>
         </div>
     }
+}
+
+/// The faults of chaos beside the invariants, and the way to end it.
+pub(crate) fn chaos(faults: usize, frame: &Frame, intent: &Callback<Intent>) -> Html {
+    let onclick = send(PlaygroundIntent::ToggleChaos, intent);
+    html! {
+        <div class="experiment">
+            <p id="chaos-tally"><b>{ "Chaos: " }</b>{ tally(faults, frame) }</p>
+            <button type="button" id="stop-chaos" class="button small" {onclick}>{ "Stop" }</button>
+        </div>
+    }
+}
+
+/// `37 faults, all 9 invariants hold`
+pub(crate) fn tally(faults: usize, frame: &Frame) -> String {
+    let count = frame.invariants.len();
+    let violated =
+        frame.invariants.iter().filter(|status| status.state == InvariantState::Violated);
+    let verdict = match violated.count() {
+        0 => format!("all {count} invariants hold"),
+        violated => format!("{violated} of {count} invariants violated"),
+    };
+    format!("{faults} {}, {verdict}", if faults == 1 { "fault" } else { "faults" })
 }

@@ -67,6 +67,12 @@ impl Show {
         show
     }
 
+    /// One that has paused on its answer at this time.
+    pub(crate) fn at_answer(experiment: &'static Experiment, pane: &Pane, due_us: u64) -> Self {
+        let steps_done = experiment.steps.len();
+        Self { steps_done, due_us, has_answered: true, ..Self::new(experiment, pane, due_us) }
+    }
+
     /// The number of the action that it points at or has made last, and how many there are. `None`
     /// once it has given its answer.
     pub(crate) fn progress(&self) -> Option<(usize, usize)> {

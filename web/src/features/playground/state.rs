@@ -1,13 +1,10 @@
 //! What the playgrounds keep beside the open run, and the runs with which they start again.
 
-use std::collections::BTreeMap;
-
 use catalog::decks::Runs;
 use catalog::playground;
 use playback::{OpensAt, Seek};
 use run_format::SavedRun;
 use run_format::deck::Deck;
-use system_api::Playground;
 use view_model::Bug;
 
 use super::Autopilot;
@@ -32,10 +29,8 @@ pub(crate) struct Playgrounds {
     left: Vec<SavedRun>,
     /// While a talk is being made, its runs. A new run takes over their names and sizes.
     of_talk: Option<Vec<SavedRun>>,
-    /// The index of the experiment that each system shows.
-    experiments: BTreeMap<&'static str, usize>,
-    /// The run that the user had already changed when they turned to the present experiment.
-    used_run: Option<ByAddress<SavedRun>>,
+    /// The index of the chosen experiment, and the run that it is for.
+    chosen: Option<(usize, ByAddress<SavedRun>)>,
 }
 
 impl Playgrounds {
@@ -48,7 +43,9 @@ impl Playgrounds {
         // A scenario can have a size that does not go with the settings of the playground.
         match earlier.map(playground::start_like) {
             Some(Ok(run)) => Ok(run),
-            Some(Err(_)) | None => playground::start(system),
+            // An author decides on every request of their run.
+            Some(Err(_)) | None if self.is_making_talk() => playground::start(system),
+            Some(Err(_)) | None => playground::opening(system),
         }
     }
 
@@ -57,11 +54,15 @@ impl Playgrounds {
         self.left.retain(|run| run.system != system);
     }
 
-    /// Turns to the experiment with this index, or past the last to the first.
+    /// Shows the task of the experiment with this index.
     pub(crate) fn turn_to(&mut self, index: usize, pane: &mut Pane) {
         self.end_show(pane);
-        self.experiments.insert(pane.run.system.name, index);
-        self.used_run = pane.data.frame.can_undo.then(|| pane.run.saved.clone());
+        self.chosen = Some((index, pane.run.saved.clone()));
+    }
+
+    pub(crate) fn close_experiment(&mut self, pane: &mut Pane) {
+        self.end_show(pane);
+        self.chosen = None;
     }
 
     pub(crate) fn end_show(&mut self, pane: &mut Pane) {
@@ -119,25 +120,18 @@ impl Playgrounds {
         self.of_talk.is_some()
     }
 
-    /// The thing to try that the row shows.
-    pub(crate) fn experiment(&self, playground: &Playground, pane: &Pane) -> ListedExperiment {
-        let run = &pane.run;
-        let count = playground.experiments.len();
-        let index = self.experiments.get(run.system.name).map_or(0, |turned| turned % count);
-        let needs_new_start =
-            self.used_run.as_ref() == Some(&run.saved) && pane.data.frame.can_undo;
-        let data = &playground.experiments[index];
-        ListedExperiment {
+    /// The experiment that the user has chosen in the open playground.
+    pub(crate) fn experiment(&self, pane: &Pane) -> Option<ListedExperiment> {
+        let (index, _) = *self.chosen.as_ref().filter(|(_, run)| *run == pane.run.saved)?;
+        let data = &pane.run.simulation.playground()?.experiments[index];
+        Some(ListedExperiment {
             data,
-            text: pane.with_names(&format!("{} {}", data.task, data.question)),
+            index,
             progress: self.show.as_ref().and_then(Show::progress),
-            number: index + 1,
-            count,
-            needs_new_start,
-        }
+        })
     }
 
-    /// The start of this playground with its bug, the sizes that the row shows, and a state to begin in.
+    /// The start of this playground with its bug, the sizes that **Set up** shows, and a state to begin in.
     pub(crate) fn new_start(
         &self,
         open: &Run,
@@ -170,7 +164,7 @@ impl Playgrounds {
         playground::restart(saved)
     }
 
-    /// This run without its actions, but with the network and the sizes that the row shows.
+    /// This run without its actions, but with the network and the sizes that **Set up** shows.
     fn as_it_stands(&self, run: &Run) -> Result<SavedRun, String> {
         let faults = run.simulation.faults();
         // Unlike the run as it was opened, this has the candidates that were added since.
@@ -183,12 +177,6 @@ impl Playgrounds {
             catalog::drop_unused_names(&mut saved);
         }
         Ok(saved)
-    }
-
-    /// The experiment that the open playground suggests, and when that playground is ready.
-    pub(crate) fn suggested(&self, pane: &Pane) -> Option<(&'static system_api::Experiment, u64)> {
-        let playground = pane.run.simulation.playground()?;
-        Some((self.experiment(playground, pane).data, playground.ready_us))
     }
 
     /// Turns to the experiment with this id. Returns whether the playground has it, and else says so.
@@ -211,8 +199,14 @@ impl Playgrounds {
 
     /// Skips what an untouched run does before its experiment begins: Raft's first election.
     pub(crate) fn skip_to_experiment(&self, session: &mut Session, fx: &mut Effects) {
-        let Some((experiment, ready_us)) = self.suggested(&session.runs.active) else { return };
-        let begins_us = experiment.begins_us(ready_us);
+        let pane = &session.runs.active;
+        let (Some(experiment), Some(playground)) =
+            (self.experiment(pane), pane.run.simulation.playground())
+        else {
+            return;
+        };
+        let ready_us = playground.ready_us;
+        let begins_us = experiment.data.begins_us(ready_us);
         if session.at_us().max(ready_us) < begins_us && !session.runs.active.data.frame.can_undo {
             session.seek(Seek::To(begins_us), fx);
         }

@@ -3,7 +3,7 @@
 use view_model::Branch;
 use yew::{Callback, Html, html};
 
-use super::{TimeRowProps, speeds};
+use super::{TimeRowProps, speed_item};
 use crate::ui::intent::{
     Action, DialogAction, FaultAction, Intent, PageAction, PlaybackAction, PlaybackIntent,
     RunAction, ViewAction, action_info,
@@ -33,10 +33,7 @@ pub(super) fn more(row: &TimeRowProps) -> Html {
             </div>
             { branches(&row.timeline.branches, intent) }
             <div class="menu-group">
-                <div class="menu-item narrow-only">
-                    <span aria-hidden="true">{ "Speed" }</span>
-                    { speeds(row.playback.speed, &row.intent) }
-                </div>
+                { speed_item(playback.speed, intent) }
                 { for seeks.map(|action| item(action, intent)) }
                 if frame.script.iter().any(|action| action.scripted_stop) {
                     { checkbox_item(

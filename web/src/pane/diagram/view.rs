@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use run_format::Arrangement;
 use yew::{
     Callback, Html, KeyboardEvent, MouseEvent, NodeRef, PointerEvent, Properties, WheelEvent,
     function_component, html, use_mut_ref,
@@ -10,9 +9,7 @@ use yew::{
 
 use crate::base::Direction;
 use crate::ports::events;
-use crate::ui::intent::{
-    DiagramIntent, DiagramOption, Intent, ViewAction, ViewIntent, action_info,
-};
+use crate::ui::intent::{DiagramIntent, DiagramOption, Intent};
 use crate::ui::slot::Slot;
 use crate::ui::widgets::forward;
 
@@ -180,34 +177,6 @@ fn Filter(props: &FilterProps) -> Html {
                     <legend>{ group[0].group }</legend>{ for group.iter().map(choice) }
                 </fieldset>
             }) }
-        </div>
-    }
-}
-
-/// The switch between the cluster, the diagram and both.
-pub(crate) fn switch(current: Arrangement, intent: &Callback<Intent>) -> Html {
-    let choice = |(it, label): (Arrangement, &'static str)| {
-        html! {
-            <label>
-                <input
-                    type="radio"
-                    name="arrangement"
-                    id={format!("show-{}", it.name())}
-                    checked={it == current}
-                    onchange={intent.reform(move |_| Intent::View(ViewIntent::Arrange(it)))}
-                />
-                { label }
-            </label>
-        }
-    };
-    html! {
-        <div
-            class="arrangements"
-            role="radiogroup"
-            aria-label="View"
-            title={action_info(ViewAction::Arrange).title()}
-        >
-            { for Arrangement::ALL.into_iter().zip(["Cluster", "Sequence", "Both"]).map(choice) }
         </div>
     }
 }

@@ -47,7 +47,7 @@ pub(super) fn Glossary(GlossaryProps { query, intent }: &GlossaryProps) -> Html 
 }
 
 /// An entry as an item of a description list.
-pub(super) fn definition(entry: &GlossaryEntry) -> Html {
+pub(crate) fn definition(entry: &GlossaryEntry) -> Html {
     html! {
         <div>
             <dt>{ entry.term }</dt>

@@ -5,8 +5,8 @@ use yew::{Callback, Event, Html, Properties, function_component, html};
 use super::version::version_line;
 use crate::ports::events;
 use crate::ui::intent::{
-    Action, ActionInfo, Arrows, DialogAction, HelpSection, Intent, SingleKeys, ToolAction,
-    action_rows,
+    Action, ActionInfo, Arrows, DialogAction, HelpSection, Intent, LearnAction, SingleKeys,
+    ToolAction, action_rows,
 };
 use crate::ui::widgets::on_action;
 
@@ -112,8 +112,8 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
 /// The actions whose description is a link, so that their dialogs open without a keyboard.
 const LINKED_ACTIONS: [Action; 8] = [
     Action::Dialog(DialogAction::PlayUntil),
-    Action::Dialog(DialogAction::Lessons),
-    Action::Dialog(DialogAction::Gallery),
+    Action::Learn(LearnAction::Course),
+    Action::Learn(LearnAction::Scenarios),
     Action::Tool(ToolAction::Editor),
     Action::Dialog(DialogAction::Glossary),
     Action::Dialog(DialogAction::Bugs),

@@ -8,7 +8,7 @@ use run_format::deck::Deck;
 use yew::{Callback, Html};
 
 use super::deck_editor::{start_new_run, system_of_new_run};
-use super::{DeckDraft, Dialog, Dialogs, Shelf};
+use super::{DeckDraft, Dialog, Dialogs};
 use crate::tools::export;
 use crate::ui::effect::{Effect, Effects};
 use crate::ui::intent::{
@@ -68,9 +68,6 @@ impl Dialogs {
             | DialogAction::Bugs => self.open = Some(Dialog::of_action(action, workspace)),
             // The button in Compare that has the focus disappears.
             DialogAction::Experiments => self.switch_to(Dialog::Experiments, fx),
-            DialogAction::Lessons => self.open_gallery(Shelf::Lessons, workspace),
-            DialogAction::Gallery => self.open_gallery(Shelf::Scenarios, workspace),
-            DialogAction::Exercises => self.open_gallery(Shelf::Exercises, workspace),
             DialogAction::Overview if workspace.deck.is_some() => {
                 self.open = Some(Dialog::Overview);
             }
@@ -297,8 +294,8 @@ fn open_given_state(system: &str, workspace: &mut Workspace, fx: &mut Effects) {
     let opened = workspace.open_playground(system, fx);
     if fx.report(opened).is_some() {
         workspace.session.pause(fx);
-        // The gallery closes first.
-        fx.push(Effect::SendLater(100, Intent::of(DialogAction::GivenState)));
+        // Learn closes first.
+        fx.push(Effect::SendLater(0, Intent::of(DialogAction::GivenState)));
     }
 }
 

@@ -34,21 +34,21 @@ impl Card {
     }
 
     /// A card whose thumbnail is not drawn yet.
-    pub(super) const fn new(scenario: catalog::Card) -> Self {
+    pub(crate) const fn new(scenario: catalog::Card) -> Self {
         Self { scenario, thumbnail: OnceCell::new() }
     }
 }
 
 #[derive(Properties, PartialEq)]
-pub(super) struct ThumbnailProps {
-    pub(super) cards: ByAddress<Vec<Card>>,
-    pub(super) index: usize,
+pub(crate) struct ThumbnailProps {
+    pub(crate) cards: ByAddress<Vec<Card>>,
+    pub(crate) index: usize,
 }
 
 /// The thumbnail of a card. Drawing it means running the scenario, so that waits until the card is
 /// on screen, and the card caches the result.
 #[function_component]
-pub(super) fn Thumbnail(props: &ThumbnailProps) -> Html {
+pub(crate) fn Thumbnail(props: &ThumbnailProps) -> Html {
     let (node, redraw, pending) = (use_node_ref(), use_force_update(), use_mut_ref(|| None));
     let node_ref = node.clone();
     use_effect_with((props.cards.clone(), props.index), move |(cards, index)| {
@@ -78,12 +78,12 @@ fn draw(card: &catalog::Card) -> Html {
 }
 
 /// A frame as a picture that fills its parent.
-pub(super) fn picture(frame: &ByAddress<view_model::Frame>, view: MainView) -> Html {
+pub(crate) fn picture(frame: &ByAddress<view_model::Frame>, view: MainView) -> Html {
     picture_of_size(frame, view, SIZE)
 }
 
 /// The same, laid out for another size.
-pub(super) fn picture_of_size(
+pub(crate) fn picture_of_size(
     frame: &ByAddress<view_model::Frame>,
     view: MainView,
     size: (f64, f64),

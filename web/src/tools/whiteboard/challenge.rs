@@ -11,12 +11,12 @@ use yew::{Callback, Html, classes, html};
 use super::Whiteboard;
 use crate::features::caption::why_button;
 use crate::features::deck::{Cursor, OpenDeck};
-use crate::features::playground::row::mode_switch;
+use crate::features::playground::setup::mode_switch;
 use crate::features::rules::banner;
 use crate::ui::author_text::{dir, isolated};
 use crate::ui::effect::{Effect, Effects};
 use crate::ui::intent::{
-    ChallengeIntent, DialogAction, FaultAction, Intent, RunAction, WhiteboardIntent,
+    ChallengeIntent, DialogAction, FaultAction, Intent, LearnAction, RunAction, WhiteboardIntent,
 };
 use crate::ui::spotlight;
 use crate::ui::widgets::on_action;
@@ -170,7 +170,9 @@ impl Whiteboard {
             match (deck.has_next_slide(), deck.is(CHALLENGES)) {
                 (true, true) => Some((next, on_action(RunAction::NextSlide, intent))),
                 (true, false) => Some(("Next slide", on_action(RunAction::NextSlide, intent))),
-                (false, true) => Some(("All challenges", on_action(DialogAction::Lessons, intent))),
+                (false, true) => {
+                    Some(("All challenges", on_action(LearnAction::Challenges, intent)))
+                }
                 (false, false) => None,
             }
         });

@@ -5,9 +5,9 @@ use system_api::whiteboard::Offer;
 use yew::{Callback, Event, FocusEvent, Html, InputEvent, SubmitEvent, classes, html};
 
 use super::challenge::Challenge;
+use super::faults::possible_faults;
 use super::{Draft, SEND, Whiteboard};
-use crate::features::faults::buttons::possible_faults;
-use crate::features::faults::selection::{REQUEST_FIELD, SELECTION_BUTTONS};
+use crate::features::faults::{REQUEST_FIELD, SELECTION_BUTTONS};
 use crate::pane::Pane;
 use crate::ports::events;
 use crate::ui::intent::{FaultIntent, Intent, PageAction, WhiteboardIntent};
@@ -18,8 +18,7 @@ use crate::workspace::Workspace;
 const NAMES_MAX: u64 = 3;
 
 impl Whiteboard {
-    /// `last` has the buttons that stay at its end.
-    pub(crate) fn row(&self, workspace: &Workspace, last: Html, intent: &Callback<Intent>) -> Html {
+    pub(crate) fn row(&self, workspace: &Workspace, intent: &Callback<Intent>) -> Html {
         let pane = workspace.pane();
         let is_solved = Challenge::of(workspace).is_some_and(|challenge| challenge.is_solved);
         let send = intent.reform(Intent::Whiteboard);
@@ -41,7 +40,6 @@ impl Whiteboard {
                 <div class="move-lists">
                     if !is_solved { { self.late_button() } }
                     { Self::moves_button() }
-                    { last }
                 </div>
                 { self.late_list(pane, intent) }
                 if workspace.playground().is_some() { { self.author_form(pane, intent) } }
@@ -103,7 +101,7 @@ fn faults(node: NodeId, pane: &Pane, intent: &Callback<Intent>) -> Html {
         Intent::Fault(FaultIntent::Intervene(format!("power off {}", world.name(node))));
     html! {
         <>
-            { possible_faults(actions, &verbs, None, intent) }
+            { possible_faults(actions, &verbs, intent) }
             if is_writing {
                 <button
                     type="button"

@@ -3,6 +3,7 @@
 use super::comparison::ComparisonAction;
 use super::dialog::{DialogAction, ExportAction, ToolAction};
 use super::fault::FaultAction;
+use super::learn::LearnAction;
 use super::page::PageAction;
 use super::playback::{PlaybackAction, QuestionAction};
 use super::run::RunAction;
@@ -35,13 +36,18 @@ actions! {
     Export(ExportAction),
     Tool(ToolAction),
     Page(PageAction),
+    Learn(LearnAction),
 }
 
 impl Action {
     /// Whether it leaves the run as it is: it moves the playhead, or shows or hides something.
     pub(super) const fn only_shows(self) -> bool {
         match self {
-            Self::Playback(_) | Self::View(_) | Self::Export(_) | Self::Page(_) => true,
+            Self::Playback(_)
+            | Self::View(_)
+            | Self::Export(_)
+            | Self::Page(_)
+            | Self::Learn(_) => true,
             Self::Fault(_) | Self::Run(_) | Self::Question(_) => false,
             Self::Dialog(action) => !matches!(action, DialogAction::NewTalk),
             Self::Comparison(action) => !matches!(action, ComparisonAction::EndComparison),

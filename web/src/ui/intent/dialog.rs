@@ -19,9 +19,6 @@ pub(crate) enum DialogAction {
     Help,
     Glossary,
     Bugs,
-    Lessons,
-    Gallery,
-    Exercises,
     Overview,
     DeckEditor,
     NewTalk,
@@ -33,7 +30,7 @@ pub(crate) enum DialogAction {
     GivenState,
 }
 
-/// An input in the glossary, the gallery, Share or the deck editor.
+/// An input in the glossary, Share or the deck editor.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum DialogIntent {
     /// Looks up a term in the glossary.
@@ -42,7 +39,7 @@ pub(crate) enum DialogIntent {
     ListHeadlines,
     /// Closes that list, and pauses after this step.
     GoToHeadline(u64),
-    /// Filters the gallery or the glossary.
+    /// Filters the glossary.
     SetQuery(String),
     Share(ShareIntent),
     /// Chooses what the link in the deck editor holds.

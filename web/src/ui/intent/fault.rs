@@ -25,8 +25,8 @@ pub(crate) enum FaultIntent {
     Verb { command: String, text: String },
     /// Partitions the nodes with these names from the rest.
     Partition(Vec<String>),
-    /// Heals the cuts of the client behind a wall, or else the whole network.
-    HealWall(Option<scene::ActorId>),
+    /// Applies one command to the active run, and another to the run that mirrors it.
+    InBothRuns(String, String),
     /// Adds a client to the run, and makes it a candidate of the election or lock.
     AddCandidate,
 }

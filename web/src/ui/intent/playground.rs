@@ -1,4 +1,4 @@
-//! User input from the row of the playground.
+//! User input from the bar of the playground.
 
 /// A change of the whole cluster, or of what is suggested.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -11,11 +11,13 @@ pub(crate) enum PlaygroundIntent {
     Network(String),
     /// Adds a client that joins the election, and keeps what the user has done.
     AddCandidate,
-    /// Shows the next thing to try.
-    NextExperiment,
+    /// Starts again for the experiment with this index, and shows its task.
+    Try(usize),
     /// Starts again, and performs it.
-    ShowMe,
-    /// Ends that, and pauses.
+    ShowMe(usize),
+    /// Takes its task off the screen.
+    CloseExperiment,
+    /// Ends a show, and pauses.
     StopShow,
     /// Presses the system's button with this id.
     Button(&'static str),

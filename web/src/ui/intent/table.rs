@@ -12,6 +12,7 @@ use super::comparison::ComparisonAction;
 use super::dialog::{DialogAction, ExportAction, ToolAction};
 use super::fault::FaultAction;
 use super::key::{Key, control, control_shift, key, shift};
+use super::learn::LearnAction;
 use super::page::PageAction;
 use super::playback::{PlaybackAction, QuestionAction};
 use super::run::RunAction;
@@ -150,9 +151,10 @@ table! {
     Run(RunAction::NewSeed) => row("new-seed", "Restart with a new seed", "Restart with a new random seed", &[shift("F4")]).in_section(HelpSection::Run),
     Run(RunAction::PreviousRun) => row("earlier-run", "Reopen the previous run", "Return to the run that this one replaced", &[]).in_section(HelpSection::Run),
     Page(PageAction::System) => row("system", "System", "Choose a system", &[key("a")]).in_section(HelpSection::Run),
-    Dialog(DialogAction::Lessons) => row("lessons", "Lessons", "Follow the course, from clocks to consensus", &[shift("l")]).in_section(HelpSection::Run),
-    Dialog(DialogAction::Gallery) => row("gallery", "Scenarios", "Browse the scenarios, or search everything", &[key("g")]).in_section(HelpSection::Run),
-    Dialog(DialogAction::Exercises) => row("exercises", "Exercises", "Write your own node, and have it checked", &[]).in_section(HelpSection::Run),
+    Learn(LearnAction::Course) => row("lessons", "Learn", "Follow the course, from clocks to consensus", &[shift("l")]).in_section(HelpSection::Run),
+    Learn(LearnAction::Challenges) => row("challenges", "Challenges", "Break a cluster by hand", &[]).in_section(HelpSection::Run),
+    Learn(LearnAction::Scenarios) => row("gallery", "Scenarios", "Browse the scenarios, or search everything", &[key("g")]).in_section(HelpSection::Run),
+    Learn(LearnAction::Exercises) => row("exercises", "Exercises", "Write your own node, and have it checked", &[]).in_section(HelpSection::Run),
     Tool(ToolAction::Editor) => row("editor", "Edit as TOML", "Edit this run as a TOML file", &[key("e")]).in_section(HelpSection::Run),
     Tool(ToolAction::Apply) => row("apply", "Run this scenario", "Open the editor's text as a run", &[]).in_section(HelpSection::Run),
     Tool(ToolAction::Record) => row("record", "Turn my faults into a script", "Write your faults and commands as the actions of a scenario", &[]).in_section(HelpSection::Run),
@@ -184,7 +186,7 @@ table! {
     View(ViewAction::Metrics) => row("metrics", "Metrics", "Show charts of this run's metrics", &[]),
     View(ViewAction::Legend) => row("legend", "Legend", "Explain the shapes and marks of the picture", &[]),
     View(ViewAction::Tree) => row("tree", "Tree", "Switch between the tree and the logs", &[key("t")]),
-    View(ViewAction::Arrange) => row("arrange", "Switch view", "Switch between the cluster, the sequence diagram and both", &[shift("t")]),
+    View(ViewAction::Arrange) => row("arrange", "Cluster, sequence or both", "Switch between the cluster, the sequence diagram and both", &[shift("t")]),
     View(ViewAction::Rules) => row("algorithm", "Rules", "Show or hide the algorithm beside the picture", &[shift("r")]),
     View(ViewAction::Why) => row("why", "Why?", "Explain what happened, and what waiting nodes need", &[shift("w")]),
     Page(PageAction::Theme) => row("theme", "Switch theme", "Switch between light, dark and projector themes", &[key("d")]),

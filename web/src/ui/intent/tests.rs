@@ -41,7 +41,7 @@ fn shortcuts_yield_to_focused_element() {
     for (key, focus, expected) in [
         (" ", Focus::Page, Some(Action::Playback(PlaybackAction::PlayPause))),
         (" ", Focus::Button, None),
-        ("g", Focus::Button, Some(Action::Dialog(DialogAction::Gallery))),
+        ("g", Focus::Button, Some(Action::Learn(super::LearnAction::Scenarios))),
         ("g", Focus::Field, None),
         ("F8", Focus::Field, Some(Action::Fault(FaultAction::Crash))),
         ("F9", Focus::Field, Some(Action::Fault(FaultAction::HealAll))),

@@ -7,7 +7,7 @@ use yew::{AttrValue, Callback, Html, Properties, function_component, html, use_s
 
 use super::{LoadError, Notice};
 use crate::base::ByAddress;
-use crate::ui::intent::{DialogAction, Intent};
+use crate::ui::intent::{Intent, LearnAction};
 use crate::ui::widgets::{Enabled, button_without_id, never_empty, open_link_on_submit};
 
 #[derive(Properties, PartialEq)]
@@ -140,7 +140,7 @@ fn open_error(error: &LoadError, intent: &Callback<Intent>) -> Html {
                     spellcheck="false"
                 />
                 <button type="submit" class="button small primary">{ "Open" }</button>
-                { button_without_id(Enabled::Yes, DialogAction::Gallery, intent) }
+                { button_without_id(Enabled::Yes, LearnAction::Scenarios, intent) }
                 { dismiss(intent) }
             </form>
         </div>

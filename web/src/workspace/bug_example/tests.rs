@@ -126,5 +126,5 @@ fn link_to_an_experiment_starts_without_an_earlier_bug() {
     page.open_text("#play=etcd", fx);
     page.open_text("#play=raft&try=split-vote", fx);
     assert_eq!(page.pane().data.frame.bug, None);
-    assert_eq!(page.playgrounds.suggested(page.pane()).unwrap().0.id, "split-vote");
+    assert_eq!(page.playgrounds.experiment(page.pane()).unwrap().data.id, "split-vote");
 }

@@ -7,7 +7,7 @@ use crate::features::deck::OpenDeck;
 use crate::features::navigation::{Navigation, Progress};
 use crate::pane::run::Origin;
 use crate::ui::intent::{
-    Action, DialogAction, PlaybackAction, QuestionAction, RunAction, action_info,
+    Action, DialogAction, LearnAction, PlaybackAction, QuestionAction, RunAction, action_info,
 };
 use crate::workspace::bug_example::Example;
 
@@ -154,7 +154,7 @@ impl Paging<'_> {
             }
             // A failed check is no lesson that has been completed.
             None if self.stops.run().program().is_some() => labelled(RunAction::StartAgain),
-            Some(_) | None => (DialogAction::Lessons.into(), "More lessons"),
+            Some(_) | None => (LearnAction::Course.into(), "More lessons"),
         }
     }
 

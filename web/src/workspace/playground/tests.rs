@@ -8,6 +8,7 @@ mod given;
 mod going_back;
 mod headlines;
 mod lecture_events;
+mod opening;
 mod raft;
 mod rules;
 mod sentences;
@@ -48,9 +49,16 @@ impl User {
         user
     }
 
-    /// Opens a playground, and waits until its cluster has started.
+    /// Opens a playground in which nobody has asked for anything, and waits until its cluster has
+    /// started.
     fn play(system: &str) -> Self {
         let mut user = Self::open(&catalog::playground::link(system));
+        let has_experiment = user.0.playgrounds.experiment(user.0.pane()).is_some();
+        if !has_experiment && !user.0.playground().unwrap().opening.is_empty() {
+            let start = catalog::playground::start(system).unwrap();
+            user.act(|page, fx| page.enter_playground(start, fx).unwrap());
+            user.act(|page, fx| page.session.finish_seek(fx));
+        }
         while system == "raft" && user.0.session.at_us() < RAFT_STARTED_US {
             user.frame();
         }
@@ -67,6 +75,12 @@ impl User {
 
     fn row(&mut self, intent: PlaygroundIntent) -> Option<String> {
         self.act(|page, fx| page.handle_playground(intent, fx))
+    }
+
+    /// Presses **Show me** on the chosen experiment.
+    fn show_me(&mut self) {
+        let index = self.0.playgrounds.experiment(self.0.pane()).unwrap().index;
+        self.row(PlaygroundIntent::ShowMe(index));
     }
 
     fn inject(&mut self, command: &str) {
@@ -348,25 +362,6 @@ fn steps_tell_messages_and_votes() {
     assert_eq!(step(PlaybackAction::StepBack), told[10]);
     user.inject("crash s3");
     user.reads("s3 crashes");
-}
-
-#[test]
-fn heal_on_a_wall_reconnects_only_its_client() {
-    let clients_behind_walls = |user: &User| -> Vec<_> {
-        let scene = &user.0.pane().data.frame.scene;
-        let tree = render::layout::tree::arrange(scene, 1240.0, 520.0).tree.unwrap();
-        tree.repairs.iter().map(|repair| repair.client).collect()
-    };
-    for cuts in ["isolate c1\nisolate c3", "partition c1 | c3", "partition c1\nisolate c3"] {
-        let mut user = User::play("zookeeper");
-        user.inject(cuts);
-        let [first, second] = clients_behind_walls(&user)[..] else { panic!("{cuts}") };
-        for (client, left) in [(first, vec![second]), (second, vec![])] {
-            user.act(|page, fx| FaultIntent::HealWall(client).apply(&mut page.session, fx));
-            assert_eq!(clients_behind_walls(&user), left, "{cuts}");
-        }
-        assert!(user.0.pane().data.frame.faults.is_empty(), "{cuts}");
-    }
 }
 
 #[test]

@@ -9,7 +9,7 @@ use run_format::deck::{self, Deck};
 use run_format::file::DoubtfulState;
 use run_format::{FileError, SavedRun, has_system_field, is_link, link, normalize, pair};
 
-use super::{Changes, LinkOptions};
+use super::{Changes, LinkOptions, Shelf};
 use crate::decks::{self, Place, Runs};
 
 /// The parameter that names an exercise, or one of its steps.
@@ -68,6 +68,8 @@ pub enum LinkContent {
     ExerciseFile(String),
     /// The editor of the user's own talk: `#make`.
     TalkEditor,
+    /// The page Learn: `#learn`, `#learn=scenarios`.
+    Learn(Shelf),
     /// None of these.
     Unreadable(Unreadable),
 }
@@ -128,6 +130,9 @@ impl Link {
         if is_link_to_editor(text) {
             return Self::new(LinkContent::TalkEditor, Form::Link, text);
         }
+        if let Some(shelf) = Shelf::of_address(text) {
+            return Self::new(LinkContent::Learn(shelf), Form::Link, text);
+        }
         if text.strip_prefix('#').is_some_and(|rest| rest.starts_with(DECK_IN_STORAGE)) {
             return Self::new(LinkContent::StoredDeck(Place::parse(text)), Form::Link, text);
         }
@@ -171,6 +176,7 @@ impl Link {
     pub fn is_in(part: &str) -> bool {
         let keys = ["s=", "d=1.", "deck=", "scenario=", "play=", EXERCISE_PARAMETER];
         is_link_to_editor(part)
+            || Shelf::of_address(part).is_some()
             || part.split(['#', '?', '&']).any(|it| keys.iter().any(|key| it.starts_with(key)))
     }
 

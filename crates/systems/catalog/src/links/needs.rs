@@ -43,6 +43,7 @@ impl Link {
                     .into_iter()
                     .collect()
             }
+            LinkContent::Learn(_) => LISTINGS.iter().chain([&user_node::LISTING]).collect(),
             LinkContent::StoredDeck(_) | LinkContent::TalkEditor => Vec::new(),
         }
     }
@@ -66,6 +67,7 @@ impl Link {
                     || has_file && deck.unchecked().iter().any(uses_whiteboard)
             }
             LinkContent::Unreadable(text) => text.doubtful_state().is_some(),
+            LinkContent::Learn(_) => true,
             LinkContent::StoredDeck(_)
             | LinkContent::Exercise(_)
             | LinkContent::ExerciseFile(_)
@@ -93,7 +95,8 @@ impl Link {
             | LinkContent::Exercise(_)
             | LinkContent::ExerciseFile(_)
             | LinkContent::Playground(..)
-            | LinkContent::TalkEditor => true,
+            | LinkContent::TalkEditor
+            | LinkContent::Learn(_) => true,
             LinkContent::Unreadable(text) => text.file.is_some(),
         }
     }

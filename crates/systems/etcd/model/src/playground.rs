@@ -2,7 +2,7 @@
 
 use system_api::Act::{Crash, Pause, Press};
 use system_api::Cue::{AfterMs, Answered, Leads, Then};
-use system_api::{Experiment, Playground, Switch};
+use system_api::{Experiment, Job, Playground, Switch};
 
 pub(crate) const PLAYGROUND: Playground = Playground {
     about: "etcd keeps keys on several servers, and lets clients watch them and elect a leader.",
@@ -12,6 +12,8 @@ pub(crate) const PLAYGROUND: Playground = Playground {
     slowdown: 40,
     switches: &[Switch::traffic("500ms")],
     join: Some("campaign"),
+    opening: &["c2 watch x", "c1 put x 1"],
+    jobs: [Job::WRITE, Job::AddCandidate],
     ..Playground::PLAIN
 };
 

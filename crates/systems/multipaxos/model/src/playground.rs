@@ -2,7 +2,7 @@
 
 use system_api::Act::{Crash, Cut, Press, Restart};
 use system_api::Cue::{AfterMs, Answered, Leads, Then};
-use system_api::{Button, Experiment, Playground, Switch};
+use system_api::{Button, Experiment, Job, Playground, Switch};
 
 pub(crate) const PLAYGROUND: Playground = Playground {
     about: "Multi-Paxos chooses a value for each slot of a log, and its leader runs phase 1 only once.",
@@ -21,6 +21,7 @@ pub(crate) const PLAYGROUND: Playground = Playground {
         "Chosen, not executed",
     ],
     leader_button: Some(Button::new("put {key} {value} to {node}", "Write", "")),
+    jobs: [Job::WRITE, Job::TIME_OUT],
     ..Playground::PLAIN
 };
 

@@ -2,7 +2,7 @@
 
 use system_api::Act::{Crash, Press, Restart};
 use system_api::Cue::{AfterMs, Answered, AtOnce, Then};
-use system_api::{Experiment, Playground};
+use system_api::{Experiment, Job, Playground};
 
 pub(crate) const PLAYGROUND: Playground = Playground {
     about: "Paxos chooses one value, however many are proposed.",
@@ -10,6 +10,8 @@ pub(crate) const PLAYGROUND: Playground = Playground {
     settings: &[("roles", "apart"), ("think", "off")],
     sizes: &[("servers", "acceptor"), ("clients", "client")],
     examples: &["pizza", "sushi", "tacos"],
+    opening: &["c1 propose pasta"],
+    jobs: [Job::Press { verb: "propose", label: "Propose {text}" }, Job::Pause],
     ..Playground::PLAIN
 };
 

@@ -2,7 +2,7 @@
 
 use system_api::Act::{Crash, Press};
 use system_api::Cue::{AfterMs, Answered, Leads, Then};
-use system_api::{Experiment, Playground, Switch};
+use system_api::{Experiment, Job, Playground, Switch};
 
 pub(crate) const PLAYGROUND: Playground = Playground {
     about: "PBFT puts requests in one order, even if some replicas lie.",
@@ -11,6 +11,8 @@ pub(crate) const PLAYGROUND: Playground = Playground {
     sizes: &[("replicas", "replica"), ("clients", "client")],
     switches: &[Switch::traffic("100ms")],
     opens_with_figure: true,
+    opening: &["c1 put x 1"],
+    jobs: [Job::WRITE, Job::Press { verb: "byzantine wrong-reply", label: "Make {node} lie" }],
     ..Playground::PLAIN
 };
 

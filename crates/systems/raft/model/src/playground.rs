@@ -5,8 +5,8 @@ use sim::World;
 use system_api::Act::{Crash, Cut, HealAll, Press, Restart};
 use system_api::Cue::{AfterMs, Answered, AtOnce, Leads, Then};
 use system_api::{
-    Act, Button, Cluster, ClusterButton, Cue, Experiment, Membership, Playground, Role, Switch,
-    outage,
+    Act, Button, Cluster, ClusterButton, Cue, Experiment, Job, Membership, Playground, Role,
+    Switch, outage,
 };
 
 use crate::settings::SERVERS_MAX;
@@ -44,6 +44,7 @@ pub(crate) const PLAYGROUND: Playground = Playground {
         spares: 2,
         servers_max: SERVERS_MAX,
     }),
+    jobs: [Job::WRITE, Job::TIME_OUT],
     ..Playground::PLAIN
 };
 
@@ -108,7 +109,7 @@ const EXPERIMENTS: &[Experiment] = &[
     Experiment {
         id: "stale-candidate",
         task: "Crash s4, and write. Pause, restart s4, time it out, and play.",
-        question: "Can s4 win the election?",
+        question: "Can a server with a stale log win?",
         settings: &[],
         steps: &[
             (ELECTED, Crash("s4")),

@@ -2,7 +2,7 @@
 
 use system_api::Act::{Crash, Cut, Pause, Press, Resume};
 use system_api::Cue::{AfterMs, Leads, Stored, Then};
-use system_api::{Experiment, Playground, Switch};
+use system_api::{Experiment, Job, Playground, Switch};
 
 const FENCING: Switch = Switch {
     label: "Fencing",
@@ -25,6 +25,8 @@ pub(crate) const PLAYGROUND: Playground = Playground {
     sizes: &[("clients", "client")],
     deployment: Some("deployment"),
     switches: &[FENCING, Switch::traffic("2s")],
+    opening: &["c1 acquire"],
+    jobs: [Job::Press { verb: "acquire", label: "Let {node} lock" }, Job::Pause],
     ..Playground::PLAIN
 };
 

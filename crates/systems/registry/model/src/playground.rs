@@ -2,7 +2,7 @@
 
 use system_api::Act::{Crash, Isolate, Press};
 use system_api::Cue::{AfterMs, Then};
-use system_api::{Experiment, Playground};
+use system_api::{Experiment, Job, Playground};
 
 pub(crate) const PLAYGROUND: Playground = Playground {
     about: "Instances register themselves, and callers ask the registry which of them to call.",
@@ -11,6 +11,10 @@ pub(crate) const PLAYGROUND: Playground = Playground {
     slowdown: 8,
     sizes: &[("instances", "instance"), ("callers", "caller")],
     deployment: Some("backend"),
+    jobs: [
+        Job::Press { verb: "deregister", label: "Deregister {node}" },
+        Job::Press { verb: "fail", label: "Let {node} fail" },
+    ],
     ..Playground::PLAIN
 };
 

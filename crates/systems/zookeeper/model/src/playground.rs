@@ -2,7 +2,7 @@
 
 use system_api::Act::{Crash, Isolate, Press, Restart};
 use system_api::Cue::{AfterMs, Leads, Then};
-use system_api::{Experiment, Playground};
+use system_api::{Experiment, Job, Playground};
 
 const JOIN: &str = "elect /election";
 
@@ -17,6 +17,7 @@ pub(crate) const PLAYGROUND: Playground = Playground {
     examples: &["/x = 7", "/x = 8", "/x = 9"],
     first_command: Some(JOIN),
     join: Some(JOIN),
+    jobs: [Job::AddCandidate, Job::Pause],
     ..Playground::PLAIN
 };
 

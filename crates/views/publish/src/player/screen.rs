@@ -33,8 +33,8 @@ pub(crate) struct Window {
 /// Windows of 1280 × 800 and 360 × 740.
 pub(crate) const WINDOWS: [Window; 2] = [
     Window {
-        room: (1160.0, 580.0),
-        strip_margins: (24.0, 12.0),
+        room: (1280.0, 576.0),
+        strip_margins: (32.0, 12.0),
         strip_density: Density::Roomy,
         slider_height: 38.0,
         code_heights: (26.0, 18.0, 81.4),

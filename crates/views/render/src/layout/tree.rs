@@ -29,7 +29,6 @@ mod tests;
 
 use std::rc::Rc;
 
-pub use cuts::Repair;
 use frame::Frame;
 use regions::Regions;
 use scene::geometry::{Point, Rect};
@@ -52,8 +51,6 @@ pub struct TreeLayout {
     pub cards: Vec<TreeCard>,
     /// The sessions that clients have left behind. The texts of such a card stand outside it too.
     pub old_sessions: Vec<TreeCard>,
-    /// The places of the buttons that heal its cuts.
-    pub repairs: Vec<Repair>,
     /// The regions of a partition, and the walls around servers that are cut off.
     pub marks: Vec<TreeMark>,
     /// The corners of the tinted area.
@@ -361,7 +358,6 @@ pub fn arrange_with_selection(
         corners: frame.corners.clone(),
         texts,
         lines,
-        repairs: cuts::repairs(scene, &frame, &cards),
         cards,
         old_sessions: old_sessions::lay_out(scene, panel, &frame),
         is_bare: frame.is_bare,

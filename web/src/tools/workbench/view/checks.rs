@@ -9,7 +9,7 @@ use crate::ports::storage::Store;
 use crate::tools::workbench::checks::{Checks, Phase};
 use crate::tools::workbench::library::Place;
 use crate::tools::workbench::state::State;
-use crate::ui::intent::{DialogAction, Intent, WorkbenchIntent};
+use crate::ui::intent::{Intent, LearnAction, WorkbenchIntent};
 use crate::workspace::Workspace;
 
 pub(super) fn panel<S: Store>(
@@ -132,7 +132,7 @@ fn summary(Checks { report, phase, .. }: &Checks) -> String {
 fn next(place: &Place, intent: &Callback<Intent>) -> Html {
     let (label, sent) = match place.next() {
         Some(step) => ("Next step", WorkbenchIntent::Open(step.key.clone()).into()),
-        None => ("More exercises", Intent::of(DialogAction::Exercises)),
+        None => ("More exercises", Intent::of(LearnAction::Exercises)),
     };
     html! {
         <button

@@ -2,7 +2,7 @@
 
 use super::visitor::Visitor;
 use super::{FRAME_MS, User};
-use crate::ui::intent::{FaultAction, PlaygroundIntent};
+use crate::ui::intent::FaultAction;
 
 /// For how long a caption stays at least.
 const HOLD_MS: f64 = 1_500.0;
@@ -47,7 +47,7 @@ fn captions_stay_until_read() {
         for experiment in entry.system.spec().playground.unwrap().experiments {
             let link = format!("{}&try={}", catalog::playground::link(entry.name), experiment.id);
             let mut user = User::open(&link);
-            user.row(PlaygroundIntent::ShowMe);
+            user.show_me();
             for (shown_ms, caption) in user.replaced_captions(SHOW_FRAMES) {
                 count += 1;
                 if shown_ms < HOLD_MS {

@@ -13,7 +13,7 @@ impl User {
     fn at_second_step() -> Self {
         let mut user = Self::open("#play=pbft&try=lying-backup");
         user.inject("crash s4");
-        user.row(PlaygroundIntent::ShowMe);
+        user.show_me();
         user.frames(8);
         assert_eq!((user.0.pane().lit, user.interventions()), (Some(Act::Press("c1", "put")), 1));
         user
@@ -36,7 +36,7 @@ impl User {
     }
 
     fn progress(&self) -> Option<(usize, usize)> {
-        self.0.playgrounds.experiment(self.0.playground().unwrap(), self.0.pane()).progress
+        self.0.playgrounds.experiment(self.0.pane())?.progress
     }
 
     fn commands(&self) -> Vec<String> {
@@ -54,10 +54,11 @@ fn keeps_the_display_names() {
     let mut user = User::open("#play=pbft&try=lying-backup");
     let names = [("s2", "Mallory"), ("c1", "Ada")].map(|(id, name)| (id.into(), name.into()));
     user.act(|page, fx| page.rename(&names, fx).unwrap());
-    user.row(PlaygroundIntent::ShowMe);
+    user.show_me();
     user.reach_answer();
     assert_eq!(user.0.pane().run.simulation.names().get("s2"), Some("Mallory"));
-    let task = user.0.playgrounds.experiment(user.0.playground().unwrap(), user.0.pane()).text;
+    let experiment = user.0.playgrounds.experiment(user.0.pane()).unwrap().data;
+    let task = user.0.pane().with_names(experiment.task);
     for text in [task, user.screen()] {
         assert!(text.contains("Ada") && !text.contains("c1") && !text.contains("s2"), "{text}");
     }
@@ -93,7 +94,7 @@ fn any_other_action_takes_over() {
         |user| _ = user.row(PlaygroundIntent::StopShow),
         |user| _ = user.act(Workspace::undo),
         |user| _ = user.row(PlaygroundIntent::StartOver),
-        |user| _ = user.row(PlaygroundIntent::NextExperiment),
+        |user| _ = user.row(PlaygroundIntent::Try(2)),
         |user| _ = user.row(PlaygroundIntent::ToggleChaos),
         |user| _ = user.act(|page, fx| page.open_system("raft", fx)),
     ];
@@ -138,7 +139,7 @@ fn looking_only_pauses() {
 fn run_is_the_same_at_any_speed_and_after_any_seek() {
     let start = || {
         let mut user = User::open("#play=raft&try=minority");
-        user.row(PlaygroundIntent::ShowMe);
+        user.show_me();
         user
     };
     let digest = start().reach_answer();
@@ -177,8 +178,7 @@ fn one_undo_returns_to_the_earlier_run() {
         |user| _ = user.reach_answer(),
         |user| _ = user.row(PlaygroundIntent::StopShow),
         |user| {
-            user.row(PlaygroundIntent::NextExperiment);
-            user.row(PlaygroundIntent::ShowMe);
+            user.row(PlaygroundIntent::ShowMe(2));
             user.reach_answer();
         },
         |user| {
@@ -200,7 +200,19 @@ fn reload_keeps_the_experiment() {
     let entry = User::at_second_step().0.history_entry().parse();
     let mut user = User::open("");
     user.act(|page, fx| page.restore(&entry, fx));
-    assert_eq!(user.0.playgrounds.suggested(user.0.pane()).unwrap().0.id, "lying-backup");
+    assert_eq!(user.0.playgrounds.experiment(user.0.pane()).unwrap().data.id, "lying-backup");
+}
+
+#[test]
+fn reload_keeps_the_answer_until_the_run_goes_on() {
+    let mut user = User::at_second_step();
+    user.reach_answer();
+    let mut reloaded = User::open("");
+    reloaded.act(|page, fx| page.restore(&user.0.history_entry().parse(), fx));
+    reloaded.act(|page, fx| page.session.finish_seek(fx));
+    assert_eq!(reloaded.screen(), user.screen());
+    reloaded.playback(PlaybackAction::PlayPause);
+    assert_eq!(reloaded.0.pane().answered, None);
 }
 
 #[test]
@@ -212,11 +224,11 @@ fn only_the_first_experiment_of_raft_has_the_first_election() {
         let mut user = User::open(&format!("#play=raft&try={}", experiment.id));
         assert_eq!(has_leader(&user), 0 < index, "{}", experiment.id);
         assert!(user.0.session.player.is_playing());
-        user.row(PlaygroundIntent::ShowMe);
+        user.show_me();
         assert_eq!(has_leader(&user), 0 < index, "{}", experiment.id);
     }
     let mut user = User::open("#play=raft");
-    user.row(PlaygroundIntent::NextExperiment);
+    user.row(PlaygroundIntent::Try(1));
     assert!(has_leader(&user));
 }
 

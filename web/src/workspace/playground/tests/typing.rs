@@ -39,6 +39,10 @@ impl User {
             Intent::Do(Action::Comparison(action)) => page.perform_comparison_action(action, fx),
             Intent::Do(Action::Fault(action)) => action.apply(&mut page.session, fx),
             Intent::Do(Action::Run(action)) => page.perform_run_action(action, fx),
+            Intent::Do(Action::Learn(action)) => {
+                page.open_learn(action.shelf(), fx);
+                page.escape(fx);
+            }
             // These open a dialog, or need a browser.
             Intent::Do(Action::Dialog(_) | Action::Page(_) | Action::Tool(ToolAction::Editor)) => {}
             other => panic!("typing leads to {other:?}"),

@@ -165,7 +165,7 @@ impl Visitor {
 
     /// Presses **Show me**, and returns the seconds up to its answer.
     pub(super) fn watch_show(&mut self) -> f64 {
-        self.act(|user| _ = user.row(PlaygroundIntent::ShowMe));
+        self.act(User::show_me);
         while self.user.0.pane().answered.is_none() {
             assert!(self.since_action_s < 60.0, "{}", self.transcript());
             self.watch(FRAME_MS / 1_000.0);

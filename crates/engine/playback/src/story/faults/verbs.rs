@@ -92,8 +92,11 @@ impl Faults<'_> {
 
     /// Each request gets another value, so that the picture can tell them apart.
     pub(super) fn example(&self, playground: &Playground) -> &'static str {
-        let entered = self.requests.map_or(0, |requests| requests.count(self.world.steps()));
-        playground.examples[entered % playground.examples.len()]
+        playground.examples[self.requests_entered() % playground.examples.len()]
+    }
+
+    pub(super) fn requests_entered(&self) -> usize {
+        self.requests.map_or(0, |requests| requests.count(self.world.steps()))
     }
 
     /// How many servers are members, and how many could be, if that can change during the run.

@@ -5,23 +5,11 @@ use scene::geometry::{Point, Rect};
 use scene::{ActorId, Prominence, Scene};
 
 use super::frame::{ActorPosition, Frame};
-use super::{LineKind, TreeCard, TreeLayout, TreeLine};
-use crate::layout::cell::Axis;
+use super::{LineKind, TreeLayout, TreeLine};
 use crate::layout::{Layout, Route, partition};
 
 /// The length of a client's wall, if its column is wide enough.
 const WALL_LENGTH: f64 = 124.0;
-/// Half the size of a repair button, with its margins.
-const BUTTON: Point = Point::new(40.0, 16.0);
-
-/// The place of a button that heals a cut.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Repair {
-    /// The centre.
-    pub at: Point,
-    /// The first client behind the wall, or `None` for a wall between servers.
-    pub client: Option<ActorId>,
-}
 
 /// Whether a node outside the service is cut off from all of its servers.
 pub(super) fn is_cut_off(scene: &Scene, frame: &Frame, client: ActorId) -> bool {
@@ -50,33 +38,6 @@ pub(super) fn walls(scene: &Scene, frame: &Frame) -> Vec<TreeLine> {
 fn wall_centre(frame: &Frame, client: &ActorPosition) -> Point {
     let centre = frame.axis.rect(frame.gate(client)).centre();
     frame.axis.point(centre.offset(0.0, 4.0))
-}
-
-/// One button for each cut. Rows have no room for any.
-pub(super) fn repairs(scene: &Scene, frame: &Frame, cards: &[TreeCard]) -> Vec<Repair> {
-    if frame.axis == Axis::Rows {
-        return Vec::new();
-    }
-    let mut repairs = Vec::new();
-    if !frame.regions.is_empty() {
-        let top = Point::new(frame.group.right(), frame.group.y).offset(BUTTON.x, BUTTON.y);
-        // The root of the tree may stand right beside the servers.
-        let is_free = |at: &Point| {
-            let button = Rect::around(*at, BUTTON);
-            !cards.iter().any(|card| card.bounds.overlaps(&button))
-        };
-        let mut places = (0..8).map(|step| top.offset(0.0, f64::from(step) * BUTTON.y));
-        repairs.push(Repair { at: places.find(is_free).unwrap_or(top), client: None });
-    }
-    let mut sides = Vec::new();
-    for client in frame.clients.iter().filter(|client| is_cut_off(scene, frame, client.id)) {
-        let side = scene.partition.side_of(client.id);
-        if side.is_none() || !sides.contains(&side) {
-            sides.push(side);
-            repairs.push(Repair { at: wall_centre(frame, client), client: Some(client.id) });
-        }
-    }
-    repairs
 }
 
 impl TreeLayout {

@@ -91,7 +91,6 @@ impl TreeLayout {
         Self {
             cards: self.cards.iter().filter_map(card).collect(),
             old_sessions: self.old_sessions.iter().filter_map(card).collect(),
-            repairs: Vec::new(),
             lines: lines.filter_map(line).collect(),
             marks: self.marks.iter().filter_map(mark).collect(),
             texts: self.texts.iter().filter_map(text).collect(),

@@ -32,7 +32,8 @@ impl Tab {
 
     fn in_playground(system: &str) -> Self {
         let mut tab = Self::open(&MemoryStore::default());
-        tab.page.open_playground(system, &mut tab.fx).unwrap();
+        let start = catalog::playground::start(system).unwrap();
+        tab.page.enter_playground(start, &mut tab.fx).unwrap();
         tab.page.session.finish_seek(&mut tab.fx);
         tab
     }
