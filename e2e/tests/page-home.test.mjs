@@ -64,15 +64,16 @@ test("by keyboard, the crash leads to its outcome, survives a reload, and sugges
 test("a card and the first lesson take one tap, and Back returns", async () => {
   const page = await openHome({ size: SIZES.phone, touch: true });
   const destinations = {
+    // After any lesson, this button reads "Continue learning".
+    "Start the first lesson": ".slide-title:has-text('Consensus')",
     "Who leads next?": ".has-tree .tree-node:has-text('n-4')",
     "Can there be two leaders?": "h1:has-text('Two leaders')",
     "Can you break it?": ".challenge",
     "Can you write Raft?": ".exercise-tile",
-    "Start the first lesson": ".slide-title:has-text('Consensus')",
     "Crash the leader": ".bar .bar-progress",
   };
   // The sample has two cards and both buttons. `web/src/workspace/home.rs` opens the link of every card.
-  for (const label of pick(["Who leads next?", "Can you write Raft?", "Start the first lesson", "Crash the leader"], Object.keys(destinations))) {
+  for (const label of pick(["Start the first lesson", "Who leads next?", "Can you write Raft?", "Crash the leader"], Object.keys(destinations))) {
     await page.tap(`text=${label}`);
     await page.waitForSelector(destinations[label], { state: "attached" });
     assert.equal(await isHome(page), false, label);

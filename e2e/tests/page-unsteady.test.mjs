@@ -104,7 +104,8 @@ test("typing at a node without a field, or at a list, leaves the run alone", asy
 test("a cut begins above the drawing, and Escape cancels one", async () => {
   const page = await open();
   const drawing = await page.locator(".cluster").boundingBox();
-  const x = drawing.x + 0.6 * drawing.width;
+  // Further left, "Why?" is above the drawing.
+  const x = drawing.x + 0.7 * drawing.width;
   for (const isCancelled of [true, false]) {
     await page.mouse.move(x, drawing.y - 6);
     assert.equal(await cursor(page), "crosshair");
