@@ -32,6 +32,10 @@ export async function assertNativeDigests(page) {
   const { seek, inject, digest } = api(page);
   const digestAt = (us) => seek(us).then(() => digest());
   await openAndRun(page, read("run.toml"));
+  // In WebKit on a slow machine, the first seek over the whole way can take longer than one call may.
+  for (const us of [100_000, 250_000, 500_000, 1_000_000]) {
+    await seek(us);
+  }
   const played = await digestAt(2_000_000);
   const rewound = await digestAt(700_000);
   assert.equal(await digestAt(2_000_000), played, "after a rewind");
