@@ -72,7 +72,6 @@ window.synodShell = {
       if (!FIGURE_LINK) {
         downloads.prefetch();
       }
-      document.documentElement.classList.add("has-moved");
       dispatchEvent(new Event("synod-moving"));
       tellHost({ synod: "ready" });
     });
