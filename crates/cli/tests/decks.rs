@@ -159,7 +159,7 @@ fn errors_name_the_slide() {
         ("\"100ms\"", "\"1h\"", "`start` must be at most 10min (slide 3)"),
         ("First line.\nSecond line.", &long, "2001 characters; the maximum is 2000 (slide 1)"),
         ("\n\n", &format!("\n{many}"), "101 slides; the maximum is 100"),
-        ("deck = 1", "deck = 2", "unsupported format 2"),
+        ("deck = 1", "deck = 3", "unsupported format 3"),
         ("deck = 1", "", "missing field `deck`"),
     ] {
         synod(&["run", "-"], &DECK.replacen(old, new, 1)).assert_error(error);

@@ -4,7 +4,7 @@
 
 use std::ops::Deref;
 
-use run_format::deck::{self, Content, Deck, Slide};
+use run_format::deck::{self, Card, Content, Deck, Slide};
 use run_format::{Action, Expect, Intervention, SavedRun, pair};
 
 use crate::decks;
@@ -101,6 +101,7 @@ impl Shareable for Deck {
         let is_private = |slide: &Slide| {
             !slide.notes.is_empty()
                 || matches!(&slide.content, Content::Run(runs) if runs.is_private())
+                || slide.story().is_some_and(|story| story.runs.iter().any(SavedRun::has_solution))
         };
         self.slides.iter().any(is_private) && decks::name(self).is_none()
     }
@@ -112,8 +113,13 @@ impl Shareable for Deck {
         }
         for slide in &mut self.slides {
             slide.notes.clear();
-            if let Content::Run(runs) = &mut slide.content {
-                runs.remove_private();
+            match &mut slide.content {
+                Content::Run(runs) => runs.remove_private(),
+                // The moves stay, because they are what its author has chosen to show.
+                Content::Card(Card { story: Some(story), .. }) => {
+                    story.runs.iter_mut().for_each(|run| *run = run.without_solutions());
+                }
+                Content::Card(_) | Content::Scenario(_) => {}
             }
         }
     }

@@ -245,18 +245,21 @@ pub fn check(deck: &Deck) -> Result<(), String> {
     deck.slides.iter().zip(1..).try_for_each(|(slide, number)| {
         let opens = Runs::of(slide).and_then(|runs| runs.map_or(Ok(()), |it| it.open().map(drop)));
         let opens = opens.and_then(|()| slider::SliderRuns::of(slide).map(drop));
-        let opens = opens.and_then(|()| check_buttons(slide));
+        let opens = opens.and_then(|()| check_card(slide));
         opens.map_err(|error| format!("Slide {number}: {error}"))
     })
 }
 
-fn check_buttons(slide: &Slide) -> Result<(), String> {
+fn check_card(slide: &Slide) -> Result<(), String> {
     let Content::Card(card) = &slide.content else { return Ok(()) };
     if !card.playground.is_empty() {
         crate::playground::listing(&card.playground)?;
     }
     if !card.lesson.is_empty() {
         require_built_in(&card.lesson)?;
+    }
+    for run in card.story.iter().flat_map(|story| &story.runs) {
+        crate::open(run)?;
     }
     Ok(())
 }

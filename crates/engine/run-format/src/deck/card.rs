@@ -1,6 +1,6 @@
-//! A title card: its texts, and its figure, table or picture.
+//! A title card: its texts, and its figure, table, picture or story.
 
-use super::{Content, Deck};
+use super::{Content, Deck, Story};
 
 /// The maximum number of points on a title card.
 pub const POINTS_MAX: usize = 8;
@@ -11,7 +11,7 @@ pub const COLUMNS_MAX: usize = 6;
 /// The maximum length of one of its cells, in characters.
 pub const CELL_MAX: usize = 60;
 
-/// A title card. It has at most one of a figure, rows and a picture.
+/// A title card. It has at most one of a figure, rows, a picture and a story.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Card {
     /// The heading.
@@ -26,6 +26,8 @@ pub struct Card {
     pub rows: Vec<Vec<String>>,
     /// The stop whose still picture stands beside the points. The deck may no longer have it.
     pub picture: Option<StopRef>,
+    /// Chosen moves of a whiteboard, as one figure.
+    pub story: Option<Story>,
     /// Whether it goes without the picture that an opening card gets by itself: `picture = "none"`.
     pub omits_cover: bool,
     /// The exercise or the step that a button opens; may be empty.
@@ -37,9 +39,12 @@ pub struct Card {
 }
 
 impl Card {
-    /// Whether it has a figure, a table or a picture of its own.
+    /// Whether it has a figure, a table, a picture or a story of its own.
     pub const fn has_visual(&self) -> bool {
-        self.figure.is_some() || !self.rows.is_empty() || self.picture.is_some()
+        self.figure.is_some()
+            || !self.rows.is_empty()
+            || self.picture.is_some()
+            || self.story.is_some()
     }
 
     /// Whether it leads to an exercise, a playground or a lesson.

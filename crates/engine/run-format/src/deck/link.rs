@@ -1,13 +1,16 @@
 //! A deck as a link: `#d=1.` followed by the deflated file, in the same envelope as a run.
+//! The number is the [format](Deck::format) of that file.
 
-use super::Deck;
+use super::{Deck, FIRST_FORMAT, STORY_FORMAT};
 use crate::link::{BODY_MAX, LINK_MAX, LinkError, TextKind, decode_text, encode_text};
 
 /// The fragment of a link to this deck, or `None` if the deck is too long for a link.
 pub fn encode(deck: &Deck) -> Option<String> {
     let file = super::write(deck);
-    let link =
-        (file.len() <= BODY_MAX).then(|| format!("d=1.{}", encode_text(TextKind::Deck, &file)))?;
+    if file.len() > BODY_MAX {
+        return None;
+    }
+    let link = format!("d={}.{}", deck.format(), encode_text(TextKind::Deck, &file));
     (link.len() <= LINK_MAX).then_some(link)
 }
 
@@ -15,8 +18,10 @@ pub fn encode(deck: &Deck) -> Option<String> {
 pub fn decode(text: &str) -> Option<Result<Deck, String>> {
     let (version, payload) = parameter(text, "d")?.split_once('.')?;
     let file = match version.parse().ok()? {
-        1 if LINK_MAX < payload.len() => Err(LinkError::TooLong(payload.len())),
-        1 => decode_text(TextKind::Deck, payload),
+        FIRST_FORMAT | STORY_FORMAT if LINK_MAX < payload.len() => {
+            Err(LinkError::TooLong(payload.len()))
+        }
+        FIRST_FORMAT | STORY_FORMAT => decode_text(TextKind::Deck, payload),
         newer => {
             return Some(Err(format!(
                 "The link has deck format {newer}. Open it with a newer version of Synod."

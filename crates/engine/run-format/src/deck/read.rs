@@ -4,10 +4,12 @@ use std::fmt;
 
 use toml::de::{DeTable, DeValue};
 
-use super::{CELL_MAX, COLUMNS_MAX, ROWS_MAX, ShownCode, StopRef};
 use super::{
-    Card, ConceptFigure, Content, Deck, FORMAT, ID_MAX, NOTES_MAX, NamedScenario, POINTS_MAX,
-    PROSE_MAX, SLIDER_VALUES_MAX, SLIDES_MAX, START_US_MAX, Slide, Slider, StripLane, Table, id,
+    CELL_MAX, COLUMNS_MAX, FIRST_FORMAT, ROWS_MAX, STORY_FORMAT, ShownCode, StopRef, story,
+};
+use super::{
+    Card, ConceptFigure, Content, Deck, ID_MAX, NOTES_MAX, NamedScenario, POINTS_MAX, PROSE_MAX,
+    SLIDER_VALUES_MAX, SLIDES_MAX, START_US_MAX, Slide, Slider, StripLane, Table, id,
 };
 use crate::check::{NAME_MAX, TEXT_MAX, TITLE_MAX, clean_text};
 use crate::file::code::{Files, apply_edits, check_limit, read_text};
@@ -83,7 +85,7 @@ pub fn read_with(text: &str, files: &Files<'_>) -> Result<Deck, DeckError> {
     })?;
     let root = Fields::new(text, 0, document.get_ref());
     let format = root.integer("deck")?.ok_or_else(|| root.missing("deck"))?;
-    if format != FORMAT {
+    if !(FIRST_FORMAT..=STORY_FORMAT).contains(&format) {
         return Err(root.unsupported_format("deck", format).into());
     }
     root.deny_unknown(&["deck", "title", "about", "slide"])?;
@@ -97,6 +99,10 @@ pub fn read_with(text: &str, files: &Files<'_>) -> Result<Deck, DeckError> {
     for (table, number) in tables.iter().zip(1..) {
         let slide = read_slide(table, &deck.slides, files);
         let mut slide = slide.map_err(|cause| DeckError { slide: Some(number), cause })?;
+        if slide.story().is_some() && format < STORY_FORMAT {
+            let cause = table.error("panels", "a card with `panels` needs `deck = 2`");
+            return Err(DeckError { slide: Some(number), cause });
+        }
         old_words::translate_slide(&mut slide);
         deck.slides.push(slide);
     }
@@ -111,6 +117,8 @@ const SLIDE_FIELDS: &[&str] = &[
     "figure",
     "rows",
     "picture",
+    "panels",
+    "runs",
     "scenario",
     "names",
     "run",
@@ -132,7 +140,7 @@ const SLIDE_FIELDS: &[&str] = &[
 ];
 
 /// The fields of which a card has at most one.
-const VISUALS: [&str; 3] = ["figure", "rows", "picture"];
+const VISUALS: [&str; 4] = ["figure", "rows", "picture", "panels"];
 
 fn read_slide(
     slide: &Fields<'_>,
@@ -197,11 +205,15 @@ fn check_kind(slide: &Fields<'_>) -> Result<(), FileError> {
     let has_run = slide.has("scenario") || slide.has("run");
     let mut visuals = VISUALS.into_iter().filter(|name| slide.has(name));
     if let Some(name) = visuals.next().filter(|_| has_run) {
-        let article = if name == "rows" { "" } else { "a " };
+        let article = if matches!(name, "rows" | "panels") { "" } else { "a " };
         return Err(slide.error(name, format!("only a title card can have {article}`{name}`")));
     }
     if let Some(name) = visuals.next() {
-        return Err(slide.error(name, "a card has only one of `figure`, `rows` and `picture`"));
+        let message = "a card has only one of `figure`, `rows`, `picture` and `panels`";
+        return Err(slide.error(name, message));
+    }
+    if has_run && slide.has("runs") {
+        return Err(slide.error("runs", "only a title card can have `runs`"));
     }
     if slide.has("names") && !slide.has("scenario") {
         let message = "`names` needs a `scenario`; a `run` has them in [slide.run.names]";
@@ -259,6 +271,7 @@ fn read_card(slide: &Fields<'_>) -> Result<Card, FileError> {
         figure,
         rows,
         picture,
+        story: story::read(slide)?,
         omits_cover,
         exercise: read_line(slide, "exercise", TITLE_MAX)?,
         playground: read_line(slide, "playground", TITLE_MAX)?,

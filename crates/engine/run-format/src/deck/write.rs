@@ -2,8 +2,8 @@
 
 use std::fmt::{self, Write};
 
-use super::ShownCode;
-use super::{Card, ConceptFigure, Content, Deck, FORMAT, Slide, Slider, StopRef, StripLane};
+use super::{Card, ConceptFigure, Content, Deck, Slide, Slider, StopRef, StripLane};
+use super::{ShownCode, story};
 use crate::duration::show_us;
 use crate::file::{Quoted, nested, write_list, write_optional, write_presentation};
 use crate::pair;
@@ -16,7 +16,7 @@ pub fn write(deck: &Deck) -> String {
 }
 
 fn write_deck(deck: &Deck, text: &mut String) -> fmt::Result {
-    writeln!(text, "deck = {FORMAT}\ntitle = {}", Quoted(&deck.title))?;
+    writeln!(text, "deck = {}\ntitle = {}", deck.format(), Quoted(&deck.title))?;
     write_optional("about", &deck.about, text)?;
     deck.slides.iter().try_for_each(|slide| write_slide(slide, text))
 }
@@ -52,7 +52,7 @@ fn write_slide(slide: &Slide, text: &mut String) -> fmt::Result {
         let file = pair::write_optional(&runs.0, runs.1.as_ref());
         write!(text, "\n{}", nested("slide.run", &file))?;
     }
-    Ok(())
+    slide.story().map_or(Ok(()), |story| story::write(story, text))
 }
 
 fn write_card(card: &Card, text: &mut String) -> fmt::Result {

@@ -174,7 +174,7 @@ impl Link {
 
     /// Whether the fragment or the query of an address is meant as a link, and not as an anchor.
     pub fn is_in(part: &str) -> bool {
-        let keys = ["s=", "d=1.", "deck=", "scenario=", "play=", EXERCISE_PARAMETER];
+        let keys = ["s=", "d=1.", "d=2.", "deck=", "scenario=", "play=", EXERCISE_PARAMETER];
         is_link_to_editor(part)
             || Shelf::of_address(part).is_some()
             || part.split(['#', '?', '&']).any(|it| keys.iter().any(|key| it.starts_with(key)))

@@ -108,7 +108,8 @@ fn uses_whiteboard(deck: &Deck) -> bool {
         Content::Run(runs) => {
             std::iter::once(&runs.0).chain(&runs.1).any(SavedRun::may_use_whiteboard)
         }
-        Content::Card(_) | Content::Scenario(_) => false,
+        Content::Card(card) => card.story.is_some(),
+        Content::Scenario(_) => false,
     })
 }
 
@@ -130,7 +131,7 @@ pub fn systems_of_lessons() -> Vec<&'static Listing> {
 /// The systems of all slides of a deck.
 pub fn systems_of_deck(deck: &Deck) -> Vec<&'static Listing> {
     let systems_of_slide = |slide: &Slide| match &slide.content {
-        Content::Card(_) => Vec::new(),
+        Content::Card(card) => systems_of(card.story.iter().flat_map(|story| &story.runs)),
         Content::Scenario(named) => systems_of_scenario(&named.name),
         Content::Run(runs) => systems_of(std::iter::once(&runs.0).chain(&runs.1)),
     };
