@@ -20,6 +20,8 @@ pub struct RoundEvent {
     pub kind: RoundEventKind,
     /// The text of its table cell: `promised`.
     pub text: String,
+    /// The value that is proposed or accepted, if the round has only one.
+    pub value: Option<String>,
     /// The colour of its table cell.
     pub tone: Tone,
     pub(super) node: NodeId,
@@ -44,7 +46,7 @@ impl RoundEvent {
     /// An event in the colour of its round, or in the error colour if it is a refusal.
     pub fn new(round: u64, kind: RoundEventKind, text: String) -> Self {
         let tone = if kind == RoundEventKind::Refuses { Tone::Bad } else { Tone::Term(round) };
-        Self { round, kind, text, tone, node: NodeId(0) }
+        Self { round, kind, text, value: None, tone, node: NodeId(0) }
     }
 }
 
@@ -115,7 +117,13 @@ impl Rounds {
         let proposals: Vec<&RoundEvent> = self.events(round, RoundEventKind::Proposes).collect();
         let tone = proposals.first().or(begins.first()).map_or(Tone::Plain, |event| event.tone);
         let values: Vec<&str> = proposals.iter().map(|event| event.text.as_str()).collect();
-        let value = GridCell { text: values.join(" and "), tone, ..GridCell::default() };
+        let value = GridCell {
+            text: values.join(" and "),
+            tone,
+            brief: proposals.first().and_then(|event| event.value.clone()).unwrap_or_default(),
+            author: begins.first().map(|event| event.node.0),
+            ..GridCell::default()
+        };
         let answers = nodes.iter().map(|node| self.cell(round, node));
         GridRow {
             name: format!("{number} by {proposers}"),
@@ -133,6 +141,7 @@ impl Rounds {
             text: event.map_or_default(|it| it.text.clone()),
             tone: event.map_or(Tone::Plain, |it| it.tone),
             is_solid: event.is_some_and(|it| it.kind == RoundEventKind::Accepts),
+            brief: event.map_or_default(|it| it.value.clone().unwrap_or_else(|| "✓".to_owned())),
             ..GridCell::default()
         }
     }

@@ -10,6 +10,7 @@ mod label;
 mod message;
 mod node;
 mod paint;
+pub mod panel;
 pub mod tree;
 
 pub use icon::Icon;

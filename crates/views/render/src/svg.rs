@@ -12,6 +12,7 @@ mod network;
 mod node;
 mod spotlight;
 mod stage;
+mod story;
 #[cfg(test)]
 mod tests;
 mod theme;
@@ -25,6 +26,7 @@ pub use chart::chart_bars;
 pub use figure::{paint_figure, paint_screen, paint_table_alone, room_of_hidden_logs};
 use scene::geometry::{Point, Rect};
 use scene::{Panel, Scene, Tone};
+pub use story::{StoryCard, StoryFigure};
 pub use theme::Theme;
 
 use crate::cast::{Form, Paint, Piece};

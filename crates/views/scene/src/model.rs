@@ -691,6 +691,8 @@ pub struct GridPanel {
 pub struct GridColumn {
     /// The name: `prepared`.
     pub name: String,
+    /// The name of a phase in the few letters that a panel of a story has room for: `prep.`.
+    pub brief: &'static str,
     /// For a phase, the number of nodes that have reached it, and the number of all nodes.
     pub count: Option<(u64, u64)>,
     /// The node that the column is about.
@@ -700,7 +702,7 @@ pub struct GridColumn {
 impl GridColumn {
     /// A column without a count or a node.
     pub const fn new(name: String) -> Self {
-        Self { name, count: None, actor: None }
+        Self { name, brief: "", count: None, actor: None }
     }
 }
 
@@ -746,6 +748,12 @@ pub struct GridCell {
     /// The text that this one has replaced. It is drawn struck out.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub discarded: String,
+    /// The text in the few letters that a panel of a story has room for: `x`. Empty if it has.
+    #[serde(skip)]
+    pub brief: String,
+    /// The node whose cell it is, if neither its row nor its column says so.
+    #[serde(skip)]
+    pub author: Option<ActorId>,
 }
 
 /// The nodes that must agree on a decision, and those that do.

@@ -42,6 +42,9 @@ pub(crate) fn round_event(note: &Note) -> Option<RoundEvent> {
     };
     let mut event = RoundEvent::new(ballot.rank(), kind, text);
     event.tone = tone;
+    if let Note::Proposed { proposal, .. } | Note::Accepted { proposal } = note {
+        event.value = Some(proposal.value.to_string());
+    }
     Some(event)
 }
 
@@ -53,7 +56,7 @@ pub(crate) fn panels(config: &Config, Observed { rounds, custom }: &Observed) ->
     let mut table = rounds.table("Ballots", &config.roster, acceptors);
     for (round, row) in rounds.numbers().into_iter().zip(&mut table.rows) {
         if let Some(cell) = chosen_cell(chosen().filter(|it| it.ballot.rank() == round)) {
-            row.cells[0] = cell;
+            row.cells[0] = GridCell { author: row.cells[0].author, ..cell };
         }
     }
     if let Some(History { given, .. }) = history
@@ -81,6 +84,7 @@ fn given_row(given: &Acceptances, acceptors: NodeSet) -> GridRow {
             text: format!("{value} in {ballot}"),
             tone: tone(value),
             is_solid: true,
+            brief: value.to_string(),
             ..GridCell::default()
         },
         None => GridCell::default(),
@@ -106,5 +110,6 @@ fn chosen_cell(chosen: impl Iterator<Item = Proposal>) -> Option<GridCell> {
             (format!("{} are chosen", names.join(" and ")), Tone::Bad)
         }
     };
-    Some(GridCell { text, tone, is_solid: true, ..GridCell::default() })
+    let brief = values.iter().map(Value::as_str).collect::<Vec<_>>().join(" ");
+    Some(GridCell { text, tone, is_solid: true, brief, ..GridCell::default() })
 }

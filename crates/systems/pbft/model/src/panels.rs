@@ -70,6 +70,16 @@ pub(crate) const fn phase_name(phase: Phase) -> &'static str {
     }
 }
 
+const fn phase_brief(phase: Phase) -> &'static str {
+    match phase {
+        Phase::Empty => "",
+        Phase::PrePrepared => "pre-p.",
+        Phase::Prepared => "prep.",
+        Phase::Committed => "com.",
+        Phase::Executed => "exec.",
+    }
+}
+
 /// The panels of the picture.
 pub(crate) fn panels(world: &World<Cluster>, acceptances: &RecentAcceptances) -> Vec<Panel> {
     let number = current_number(world);
@@ -89,6 +99,7 @@ fn table(world: &World<Cluster>, acceptances: &RecentAcceptances, number: SeqNo)
         let count = reached(world, number, phase).count();
         GridColumn {
             name: phase_name(phase).to_owned(),
+            brief: phase_brief(phase),
             count: Some((count, config.replicas.into())),
             actor: None,
         }
@@ -147,8 +158,13 @@ fn cells(world: &World<Cluster>, replica: &Replica, number: SeqNo) -> Vec<GridCe
     let config = core_config(world.config());
     let (reached, request) = (phase(world, replica, number), request_at(replica, number));
     let tone = request.map_or(Tone::Plain, digest_tone);
-    let cell =
-        |text, phase| GridCell { text, tone, is_solid: phase <= reached, ..GridCell::default() };
+    let cell = |text, phase| GridCell {
+        text,
+        tone,
+        is_solid: phase <= reached,
+        brief: request.map_or_else(|| "✓".to_owned(), request_name),
+        ..GridCell::default()
+    };
     let (Some(request), Some(SlotStatus { prepares, commits, contradictions, .. })) =
         (request, replica.slot_status(number))
     else {

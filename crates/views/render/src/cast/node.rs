@@ -267,6 +267,23 @@ pub fn row_sign(actor: &Actor, centre: Point) -> Vec<Piece> {
     }
 }
 
+/// The same in a panel of a story, which has no room for a disc behind a cross.
+pub(super) fn bare_sign(actor: &Actor, centre: Point) -> Vec<Piece> {
+    match Badge::of(actor) {
+        Some(Badge::Down) => {
+            vec![Piece { width: 3.4, ..Piece::icon(Icon::X, centre, 13.0, Colour::Bad) }]
+        }
+        Some(Badge::Candidate) => vec![Piece::icon(Icon::Hand, centre, 12.0, Colour::Ink)],
+        Some(badge @ (Badge::Paused | Badge::Byzantine | Badge::Fsync)) => {
+            badge.pieces(centre, 7.5).into()
+        }
+        None => {
+            let crown = crown(actor.standing, centre, 6.5);
+            crown.map(|crown| Piece { width: 0.6 * crown.width, ..crown }).into_iter().collect()
+        }
+    }
+}
+
 /// The colour of a timer that has this part left.
 pub fn timer_colour(remaining: f64) -> Colour {
     if remaining < URGENT { Colour::Bad } else { Colour::Soft }
