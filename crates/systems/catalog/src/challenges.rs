@@ -3,13 +3,14 @@
 //! bug as its id.
 
 mod author;
+pub mod levels;
 mod solve;
 
 use playback::{OpensAt, Simulation};
 use run_format::deck::Content;
 use run_format::{Action, BUG_KEY, Expect, SavedRun, Solution, Trigger};
 use system_api::{REMOVED_BUG_KEY, SystemEntry};
-use view_model::Bug;
+use view_model::{Bug, Sentence, TaskState};
 
 pub use self::author::{Draft, from_moves};
 pub use self::solve::{Advice, Purpose, Search, SearchProgress, SearchRequest};
@@ -81,6 +82,25 @@ pub fn of_bug(entry: &SystemEntry, bug: &Bug) -> Result<SavedRun, String> {
     Ok(run)
 }
 
+/// Whether a challenge may go back to the running clock. One that was made of moves may not.
+pub fn may_go_live(run: &SavedRun) -> bool {
+    run.until_us == LIVE_US && run.script.iter().all(|action| action.solution.lists("live"))
+}
+
+/// What a win on the whiteboard has broken, as the simulation tells it. `None` before the win, and if
+/// the goal is no violation.
+pub fn harm(simulation: &Simulation) -> Option<&Sentence> {
+    let script = simulation.script();
+    let task = script.task().filter(|task| task.state == TaskState::Solved)?;
+    if !simulation.is_on_whiteboard() {
+        return None;
+    }
+    let goal = &script.actions()[task.goal].trigger;
+    let board = simulation.whiteboard();
+    let is_goal = |name: &&str| *goal == Trigger::When(Trigger::violation_of(name));
+    board.evidence(board.violated().into_iter().find(is_goal)?)
+}
+
 fn task(trigger: Trigger, goal: &str, solution: Solution) -> Action {
     let question = crate::with_rule::shortened(&format!("{}{goal}", Action::TASK_PREFIX));
     Action { question, solution, ..Action::new(trigger, "", "") }
@@ -102,7 +122,7 @@ pub fn from_start(run: &SavedRun) -> SavedRun {
 /// The moves of an attempt on the correct protocol.
 #[derive(Debug)]
 pub struct Replay {
-    /// It ends with the first move that the rule changes.
+    /// It ends with the first move that the rule changes, or with the requests that the rule adds.
     pub run: SavedRun,
     /// Why the move after its last cannot be made, if that is how the rule shows.
     pub refusal: Option<String>,
@@ -118,13 +138,13 @@ pub fn with_rule(attempt: &Simulation) -> Result<Replay, String> {
     let mut correct = crate::open(&run)?;
     tasks::seek_task(&mut correct)?;
 
-    let (made, mut refusal) = (attempt.whiteboard().moves(), None);
+    let made = attempt.whiteboard().moves();
     for (index, entered) in
         attempt.interventions().iter().take(attempt.interventions_made()).enumerate()
     {
         if let Err(reason) = correct.intervene(&entered.command) {
-            refusal = Some(format!("With the rule, your next move cannot be made. {reason}"));
-            break;
+            let refusal = format!("With the rule, your next move cannot be made. {reason}");
+            return Ok(Replay { run: correct.save(OpensAt::Start), refusal: Some(refusal) });
         }
         correct.finish_move();
         let told = |moves: &[playback::ListedMove]| {
@@ -135,8 +155,24 @@ pub fn with_rule(attempt: &Simulation) -> Result<Replay, String> {
         if run_format::may_be_move(&entered.command)
             && told(&correct.whiteboard().moves()) != told(&made)
         {
-            break;
+            return Ok(Replay { run: correct.save(OpensAt::Start), refusal: None });
         }
     }
-    Ok(Replay { run: correct.save(OpensAt::Start), refusal })
+    // No move went differently, so the rule has left a client with something more to do.
+    send_waiting_requests(&mut correct);
+    Ok(Replay { run: correct.save(OpensAt::Start), refusal: None })
+}
+
+/// Lets each client send the request that it has ready.
+fn send_waiting_requests(simulation: &mut Simulation) {
+    let world = simulation.whiteboard().world();
+    let clients = world.config().roster.clients();
+    let commands: Vec<String> =
+        clients.map(|client| format!("send {} heard by all", world.name(client))).collect();
+    for command in commands {
+        // A client with nothing to send is refused, which changes nothing.
+        if simulation.intervene(&command).is_ok() {
+            simulation.finish_move();
+        }
+    }
 }

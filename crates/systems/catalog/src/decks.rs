@@ -200,11 +200,12 @@ pub const COURSE: &[BuiltIn] = &[
 pub const CHALLENGES: &BuiltIn = &without_code("challenges", "Challenges");
 
 /// The id of the first challenge of each system that has any.
-pub(crate) const FIRST_LEVELS: [(&str, &str); 4] = [
+pub(crate) const FIRST_LEVELS: [(&str, &str); 5] = [
     ("raft", "half-quorum"),
     ("paxos", "reports-ignored"),
     ("redis", "plain-del"),
     ("zookeeper", "act-while-suspended"),
+    ("pbft", "primary-prepares"),
 ];
 
 /// The lessons and the challenges.
@@ -425,6 +426,17 @@ pub(crate) fn seek_middle_stop(simulation: &mut Simulation, start_us: u64) {
     let mut points = (1..=middle).zip(start.script.iter().filter(|action| action.scripted_stop));
     let question = points.find(|(number, action)| passed < *number && !action.question.is_empty());
     seek_scripted_stop(simulation, question.map_or(middle, |(number, _)| number));
+}
+
+/// The slide with a story that a place names, or if it names none, the only such slide of the deck.
+pub fn story_slide<'a>(deck: &'a Deck, place: &Place) -> Option<&'a Slide> {
+    let has_story = |slide: &&Slide| slide.story().is_some();
+    if place.slide().is_none() {
+        let mut stories = deck.slides.iter().filter(has_story);
+        return stories.next().filter(|_| stories.next().is_none());
+    }
+    let target = Target::find(deck, place).ok().filter(|_| !place.is_out_of_range(deck))?;
+    deck.slides.get(target.slide).filter(has_story)
 }
 
 /// The title of a slide.

@@ -76,6 +76,31 @@ fn solution_wins_with_its_last_move_and_not_with_the_rule() {
 }
 
 #[test]
+fn chapters_list_the_levels_in_order() {
+    let chapters = challenges::levels::CHAPTERS.iter();
+    let listed: Vec<_> = chapters.flat_map(|chapter| chapter.levels).map(|own| own.id).collect();
+    assert_eq!(listed, CHALLENGES.deck().ids());
+}
+
+/// The record has each rescue below the move that is on screen with it, so that they can be compared.
+#[test]
+fn replay_ends_on_the_rescue() {
+    let mut record = String::new();
+    for (id, run) in levels().into_iter().filter(|(_, run)| run.has_solution()) {
+        let (won, _) = attempt(&run, tasks::solution(&run));
+        let replay = challenges::with_rule(&won).unwrap();
+        let made: Vec<_> = replay.run.interventions.iter().map(|made| &made.command).collect();
+        let (correct, _) = attempt(&tasks::unplayed(&replay.run), &made);
+        let last = correct.whiteboard().moves().pop().unwrap();
+        let told =
+            format!("{} {} {}", last.summary, last.detail, replay.refusal.unwrap_or_default());
+        let rescue = challenges::levels::find(&id).unwrap().1.rescue;
+        record += &[&id, "\n    ", told.trim_end(), "\n    ", rescue, "\n"].concat();
+    }
+    expect_test::expect_file!["challenges/rescues.txt"].assert_eq(&record);
+}
+
+#[test]
 #[ignore = "slow: searches every level"]
 fn best_score_is_the_shortest() {
     let mut open = Vec::new();
@@ -192,6 +217,7 @@ fn played_moves_become_a_challenge() {
     };
     let run = challenges::from_moves(&played, &draft).unwrap();
     assert_eq!(tasks::solution(&run), &moves[1..3]);
+    assert!(!challenges::may_go_live(&run));
     assert_eq!(tasks::fault_of_solution(&link::decode(&link::encode(&run)).unwrap()), None);
     assert!(
         challenges::from_moves(&played, &Draft { start: 3, ..draft })
@@ -243,6 +269,7 @@ fn every_bug_with_an_adversary_has_a_challenge() {
             let run = challenges::of_bug(entry, bug)
                 .unwrap_or_else(|reason| panic!("{}: {reason}", bug.name));
             assert_eq!(run_format::validate(&run), Ok(()), "{}", bug.name);
+            assert!(challenges::may_go_live(&run), "{}", bug.name);
             let task = tasks::seek_task(&mut synod_catalog::open(&run).unwrap()).unwrap();
             assert_eq!(task.state, TaskState::Open, "{}", bug.name);
         }

@@ -20,6 +20,7 @@ pub(super) struct History {
     paxos: PaxosHistory,
     redis: RedisHistory,
     election: ElectionHistory,
+    pbft: PbftHistory,
 }
 
 impl History {
@@ -34,6 +35,7 @@ impl History {
                 "paxos" => history.paxos.observe(run.world()),
                 "redis" => history.redis.observe(run.world()),
                 "zookeeper" => history.election.observe(run.world()),
+                "pbft" => history.pbft.observe(run.world()),
                 other => panic!("add a history of {other} to {}", file!()),
             }
             events.clear();
@@ -43,7 +45,7 @@ impl History {
 
     /// Whether the task or the caption with this text has come true.
     pub(super) fn shows(&self, sentence: &str) -> bool {
-        let Self { raft, paxos, redis, election } = self;
+        let Self { raft, paxos, redis, election, pbft } = self;
         let chosen = paxos.chosen();
         let has_rival = |value: &str| chosen.len() > 1 && chosen.contains(&value.parse().unwrap());
         match sentence.trim_start_matches(Action::TASK_PREFIX) {
@@ -70,6 +72,10 @@ impl History {
             "Make a client watch a znode that is gone. Then wait, to show that nothing wakes it."
             | "A client waits for a znode that is gone, and nobody will tell it." => {
                 election.has_forgotten_client
+            }
+            "Get two requests prepared with the same sequence number."
+            | "Two requests are prepared with one sequence number." => {
+                pbft.prepared.values().any(|digests| digests.len() > 1)
             }
             "You have found a bug in Synod. Please report it." => false,
             other => panic!("add a check for “{other}” to {}", file!()),
@@ -188,6 +194,27 @@ impl RedisHistory {
             let now = world.host(NodeId(0)).unwrap().clocks.at(world.now());
             let has_expired = lock.is_expired(server.time_ms(now));
             self.other_client_deleted |= !has_expired && command.from() != lock.writer;
+        }
+    }
+}
+
+#[derive(Default)]
+struct PbftHistory {
+    /// The requests that backups have prepared, by sequence number.
+    prepared: BTreeMap<pbft::SeqNo, BTreeSet<pbft::Digest>>,
+}
+
+impl PbftHistory {
+    fn observe(&mut self, world: &World<Cluster>) {
+        for (_, node) in nodes::<pbft::Node<pbft_model::Store>>(world) {
+            let pbft::Node::Replica(replica, _) = node else { continue };
+            for (number, slot) in replica.log().filter(|_| !replica.is_primary()) {
+                if let Some(proposal) = slot.proposal
+                    && slot.phase >= pbft::Phase::Prepared
+                {
+                    self.prepared.entry(number).or_default().insert(proposal.digest);
+                }
+            }
         }
     }
 }
