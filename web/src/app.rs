@@ -380,7 +380,8 @@ impl App {
     /// Like any action of the user, printing dismisses the notice about the previous one.
     fn prepare_print(&mut self, fx: &mut Effects) {
         self.notice.take_if(|it| it.is_transient());
-        self.presenter.prepare_handout(&mut self.workspace, fx);
+        let story = self.open_story();
+        self.presenter.prepare_handout(&mut self.workspace, story, fx);
     }
 
     /// Whether leaving the page would lose work that the storage has not taken.
@@ -399,7 +400,7 @@ impl App {
     fn commit(&mut self, mut fx: Effects) {
         self.workspace.refresh(&mut fx);
         if let Some(part) = self.whiteboard_part() {
-            (part.refresh)(&mut self.whiteboard, &self.workspace);
+            (part.refresh)(&mut self.whiteboard, &self.workspace, &mut fx);
         }
         // This comes first, because the old entry has to keep its title and its run.
         if let Some(replaced) = self.workspace.replaced.take() {

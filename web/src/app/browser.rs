@@ -16,7 +16,7 @@ use crate::base::Direction;
 use crate::features::drawer::PANEL_ID;
 use crate::pane::Pane;
 use crate::pane::data::{Motion, Size};
-use crate::pane::stage::{CUT_PREVIEW, LASSO, TRAIL};
+use crate::pane::stage::{CUT_PREVIEW, INK, LASSO, TRAIL};
 use crate::pane::surface::MeasuredElement;
 use crate::ports::address::Host;
 use crate::ports::api::Api;
@@ -138,6 +138,7 @@ impl Browser {
                 gauges::class(&slot.id(TRAIL), "trail is-drawn");
             }
             Effect::FadeTrail(slot) => gauges::class(&slot.id(TRAIL), "trail"),
+            Effect::DrawInk(slot, points) => gauges::outline(&slot.id(INK), &points),
             Effect::StartLongPress => {
                 let elapsed = self.link.callback(|()| Msg::Pointer(PointerInput::LongPress));
                 self.long_press_timer = Some(Delayed::after(LONG_PRESS_MS, elapsed));

@@ -37,9 +37,10 @@ impl App {
     /// Returns whether the virtual DOM must be rendered.
     pub(super) fn dispatch_pointer(&mut self, input: PointerInput, fx: &mut Effects) -> bool {
         let drag = self.workspace.drag();
+        self.pointer.draws_moves = self.workspace.draws_moves();
         let session = &mut self.workspace.session;
         let has_switched =
-            if let PointerInput::Down(position, _) | PointerInput::Menu(position) = input {
+            if let PointerInput::Down(position, ..) | PointerInput::Menu(position) = input {
                 session.activate(slot_of(position), fx)
             } else {
                 false
@@ -82,6 +83,7 @@ impl App {
             Gesture::Partition(names) => PartitionEdit::Split(names).apply(session, fx),
             Gesture::Cut(nodes) => PartitionEdit::Cut(nodes).apply(session, fx),
             Gesture::Move(id, side) => PartitionEdit::Move(id, side).apply(session, fx),
+            Gesture::Stroke(intent) => self.dispatch(Intent::Whiteboard(intent), fx),
             Gesture::MissedCut => fx.notify(MISSED_CUT),
             Gesture::Menu(..) if self.dialogs.open.is_some() => {}
             Gesture::Menu(target, at) => {

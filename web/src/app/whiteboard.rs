@@ -1,5 +1,6 @@
 //! Puts the whiteboard into the page. Its code is in the part `tools`.
 
+use run_format::deck::Card;
 use yew::{Html, html};
 
 use super::App;
@@ -10,12 +11,12 @@ use crate::tools::whiteboard::Whiteboard;
 use crate::tools::whiteboard::challenge::Challenge;
 use crate::ui::effect::Effects;
 use crate::ui::intent::{FaultAction, Intent, ToolAction, WhiteboardIntent};
-use crate::ui::widgets::{button, labelled_icon_button};
+use crate::ui::widgets::{button, labelled_icon_button, never_empty};
 use crate::workspace::Workspace;
 
 /// A direct call of one of these functions would move its code out of that part.
 pub(super) struct Entries {
-    pub(super) refresh: fn(&mut Whiteboard, &Workspace),
+    pub(super) refresh: fn(&mut Whiteboard, &Workspace, &mut Effects),
     pub(super) meaning_of: fn(&App, Intent) -> Option<Intent>,
     pub(super) handle: fn(&mut Whiteboard, WhiteboardIntent, &mut Workspace, &mut Effects),
     /// What the caption says in place of the run's own text.
@@ -23,8 +24,11 @@ pub(super) struct Entries {
     /// What a challenge has in place of the caption.
     pub(super) heading: fn(&App) -> Option<Html>,
     pub(super) overlay: fn(&App) -> Html,
-    pub(super) side: fn(&App) -> Html,
+    /// The dock, unless the bar has it.
     pub(super) row: fn(&App) -> Html,
+    /// The strip of moves, with the whole story if that is open.
+    story: fn(&App) -> Html,
+    story_card: fn(&App) -> Option<Card>,
     /// The bar of a playground or of a challenge.
     pub(super) bar: fn(&App) -> Option<Html>,
 }
@@ -35,20 +39,32 @@ fn entries() -> Option<&'static Entries> {
         tools,
         fn whiteboard_entries() -> &'static Entries {
             &Entries {
-                refresh: |board, workspace| {
+                refresh: |board, workspace, fx| {
                     board.refresh(workspace.pane());
-                    board.follow_challenge(workspace, &StorageArea::Local);
+                    board.follow_challenge(workspace, &StorageArea::Local, fx);
                 },
                 meaning_of: |app, intent| app.whiteboard.meaning_of(intent, app.workspace.pane()),
                 handle: Whiteboard::handle,
                 caption: |app| app.whiteboard.caption(app.workspace.pane()),
                 heading: |app| {
                     let challenge = Challenge::of(&app.workspace)?;
-                    Some(app.whiteboard.heading(&challenge, &app.callbacks.intent))
+                    Some(app.whiteboard.panel(
+                        &challenge,
+                        app.way_to_header(),
+                        &app.callbacks.intent,
+                    ))
                 },
-                overlay: |app| app.whiteboard.overlay(app.workspace.pane(), &app.callbacks.intent),
-                side: |app| app.whiteboard.side(&app.workspace, &app.callbacks.intent),
-                row: |app| app.whiteboard.row(&app.workspace, &app.callbacks.intent),
+                overlay: |app| app.whiteboard.overlay(&app.workspace, &app.callbacks.intent),
+                row: |app| match app.workspace.playground() {
+                    Some(_) => Html::default(),
+                    None => app.whiteboard.row(&app.workspace, &app.callbacks.intent),
+                },
+                story: |app| match Challenge::of(&app.workspace) {
+                    // Its panel lists the moves, and its picture needs the room.
+                    Some(_) => Html::default(),
+                    None => app.whiteboard.story.view(&app.workspace, &app.callbacks.intent),
+                },
+                story_card: |app| app.whiteboard.story.card(),
                 bar: |app| app.challenge_bar().or_else(|| app.whiteboard_bar()),
             }
         }
@@ -64,13 +80,19 @@ impl App {
         entries()
     }
 
+    pub(super) fn story(&self) -> Html {
+        let part = self.whiteboard_part().filter(|_| self.workspace.shows_player());
+        never_empty(part.map_or_default(|part| (part.story)(self)))
+    }
+
+    /// The whole story as a card, while it is on screen.
+    pub(super) fn open_story(&self) -> Option<Card> {
+        (self.whiteboard_part()?.story_card)(self)
+    }
+
+    /// A challenge has its buttons in its panel, and needs no other bar.
     fn challenge_bar(&self) -> Option<Html> {
-        let challenge = Challenge::of(&self.workspace)?;
-        Some(self.whiteboard.challenge_bar(
-            &challenge,
-            self.way_to_header(),
-            &self.callbacks.intent,
-        ))
+        Challenge::of(&self.workspace).map(|_| Html::default())
     }
 
     /// The bar of a playground that is on the whiteboard. It has nothing that needs a running clock.
@@ -79,17 +101,20 @@ impl App {
         workspace.playground()?;
         Some(html! {
             <footer class="playground-bar is-whiteboard">
-                { mode_switch(workspace.pane(), intent) }
-                if workspace.playgrounds.is_making_talk() {
-                    { button(ToolAction::AddToDeck, "", intent) }
-                }
-                <div class="dock-end">
-                    { setup::start_over("quiet", intent) }
-                    { labelled_icon_button(FaultAction::Undo, "undo-2", "quiet", intent) }
-                    { setup::opener("button quiet") }
+                <div class="dock-row">
+                    { mode_switch(workspace.pane(), intent) }
+                    { self.whiteboard.row(workspace, intent) }
+                    <div class="dock-end">
+                        if workspace.playgrounds.is_making_talk() {
+                            { button(ToolAction::AddToDeck, "", intent) }
+                        }
+                        { setup::start_over("quiet", intent) }
+                        { labelled_icon_button(FaultAction::Undo, "undo-2", "quiet", intent) }
+                        { setup::opener("button quiet") }
+                        { self.way_to_header() }
+                    </div>
                 </div>
                 { self.set_up() }
-                { self.way_to_header() }
             </footer>
         })
     }

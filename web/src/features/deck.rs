@@ -35,7 +35,7 @@ pub(crate) struct OpenDeck {
     /// The title of each slide.
     pub(crate) titles: ByAddress<Vec<String>>,
     /// The id of each slide.
-    ids: Vec<String>,
+    pub(crate) ids: Vec<String>,
     /// The index of the current slide.
     pub(crate) index: usize,
     /// The subtitle of the current slide.

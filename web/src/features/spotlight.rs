@@ -33,7 +33,11 @@ pub(crate) fn refresh(session: &mut Session, view: &ViewState) {
             _ if is_playing => Spotlight::default(),
             Some(content) if pane.slot == active => explained(content, scene),
             Some(_) => Spotlight::default(),
-            None => pane.run.simulation.captions().spotlight(cue.as_ref(), scene),
+            None => match catalog::challenges::harm(&pane.run.simulation) {
+                // The move that wins a challenge goes on after the step that does the harm.
+                Some(harm) => of_subjects(subjects(harm, scene), scene),
+                None => pane.run.simulation.captions().spotlight(cue.as_ref(), scene),
+            },
         };
         // The answer of an experiment has an author, but the playground is free play.
         spotlight.is_written &= !is_answer;

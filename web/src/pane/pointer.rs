@@ -1,9 +1,11 @@
 //! Recognizes gestures on the stage: a click, a long press, a cut across the stage, a lasso around
-//! nodes, a node dragged to another side of a partition, and a speaker's pointing.
+//! nodes, a node dragged to another side of a partition, a speaker's pointing, and a stroke on the
+//! whiteboard.
 //!
 //! [`Pointer`] alone decides between them. It remembers what was pressed, so it does not matter where
 //! the pointer slips to, or what moves meanwhile. If the intent is in doubt, the run does not change.
 
+mod line;
 mod stroke;
 mod target;
 #[cfg(test)]
@@ -16,11 +18,13 @@ use render::shapes;
 use scene::geometry::{to_f64, unit_vector};
 use scene::{ActorId, Point};
 
-use self::stroke::{Stroke, contains, crosses};
+use self::line::{Line, contains, crosses};
+use self::stroke::Pen;
 pub(crate) use self::target::Target;
 use super::Pane;
-use crate::ports::pointer::{PointerInput, Position, Press};
+use crate::ports::pointer::{PointerInput, Position, Press, PressedEntry};
 use crate::ui::effect::{Effect, Effects};
+use crate::ui::intent::WhiteboardIntent;
 
 /// How far a click and a tap may slip before they become a drag, in pixels of the window.
 const MOUSE_SLIP: f64 = 10.0;
@@ -32,7 +36,7 @@ const OUTLINE_RADIUS: f64 = 24.0;
 /// The length of a trail: a few seconds of movement.
 const TRAIL_POINTS_MAX: usize = 200;
 
-/// A completed gesture.
+/// A completed gesture, or the progress of a stroke.
 #[derive(Debug, PartialEq)]
 pub(crate) enum Gesture {
     /// `None` for the background.
@@ -47,6 +51,8 @@ pub(crate) enum Gesture {
     Move(ActorId, usize),
     /// A line that separates no nodes.
     MissedCut,
+    /// A stroke has changed, or has ended.
+    Stroke(WhiteboardIntent),
 }
 
 /// What dragging does.
@@ -76,6 +82,8 @@ pub(crate) struct Pointer {
     last_click: Option<(Pressed, f64)>,
     /// Where the mouse rests, if that is on or around a stage.
     pub(crate) hover: Option<Position>,
+    /// Whether a drag from a node or a log entry is a move, unless Shift is held.
+    pub(crate) draws_moves: bool,
 }
 
 /// A press that has not been released.
@@ -86,6 +94,8 @@ struct Pressed {
     drag: Drag,
     /// The points of the layout since the press. There is more than one once the pointer is dragged.
     path: Vec<Point>,
+    /// What follows the drag, if that would be a move.
+    pen: Option<Pen>,
 }
 
 impl Pointer {
@@ -100,20 +110,15 @@ impl Pointer {
     ) -> Option<Gesture> {
         match input {
             PointerInput::Hover(position) => self.hover = position,
-            PointerInput::Down(position, press) => {
-                let is_touch = press == Press::Touch;
-                self.pressed = Some(Pressed {
-                    target: self.target_of_press(position, pane, now_ms),
-                    in_window: position.in_window,
-                    slip_max: if is_touch { FINGER_SLIP } else { MOUSE_SLIP },
-                    drag: if press == Press::MouseWithShift { drag.other() } else { drag },
-                    path: vec![in_layout(position, pane)],
-                });
-                if is_touch {
+            PointerInput::Down(position, press, entry) => {
+                self.begin((position, press), entry, drag, pane, now_ms);
+                if press == Press::Touch {
                     fx.push(Effect::StartLongPress);
                 }
             }
-            PointerInput::Move(position) => self.pressed.as_mut()?.move_to(position, pane, fx),
+            PointerInput::Move(position) => {
+                return self.pressed.as_mut()?.move_to(position, pane, fx);
+            }
             PointerInput::Up => {
                 let pressed = self.end(pane, fx)?;
                 let gesture = pressed.gesture(pane);
@@ -122,7 +127,10 @@ impl Pointer {
                 }
                 return gesture;
             }
-            PointerInput::Cancel => _ = self.end(pane, fx),
+            PointerInput::Cancel => {
+                self.end(pane, fx)?.pen?;
+                return Some(Gesture::Stroke(WhiteboardIntent::DropStroke));
+            }
             PointerInput::LongPress => {
                 let pressed = self.end(pane, fx)?;
                 return Some(Gesture::Menu(pressed.target, pressed.in_window));
@@ -133,6 +141,32 @@ impl Pointer {
             }
         }
         None
+    }
+
+    fn begin(
+        &mut self,
+        (position, press): (Position, Press),
+        entry: Option<PressedEntry>,
+        drag: Drag,
+        pane: &Pane,
+        now_ms: f64,
+    ) {
+        let target = self.target_of_press(position, pane, now_ms);
+        let start = (in_layout(position, pane), position.in_window);
+        let pen = match (entry, &target) {
+            _ if !self.draws_moves || press == Press::MouseWithShift => None,
+            (Some(entry), _) => Some(Pen::at_entry(entry, start)),
+            (None, Some(Target::Node(id))) => Some(Pen::at_node(*id, start)),
+            (None, _) => None,
+        };
+        self.pressed = Some(Pressed {
+            target,
+            in_window: position.in_window,
+            slip_max: if press == Press::Touch { FINGER_SLIP } else { MOUSE_SLIP },
+            drag: if press == Press::MouseWithShift { drag.other() } else { drag },
+            path: vec![start.0],
+            pen,
+        });
     }
 
     fn target_of_press(&mut self, position: Position, pane: &Pane, now_ms: f64) -> Option<Target> {
@@ -153,6 +187,7 @@ impl Pointer {
         fx.push(Effect::DrawLasso(pane.slot, String::new()));
         fx.push(Effect::PreviewCut(pane.slot, String::new()));
         fx.push(Effect::FadeTrail(pane.slot));
+        fx.push(Effect::DrawInk(pane.slot, String::new()));
         self.pressed.take()
     }
 
@@ -170,6 +205,7 @@ impl Pointer {
             None => Target::at(in_layout(position, pane), pane, now_ms),
         };
         let cursor = match (&target, drag) {
+            (Some(Target::Node(_)), _) if self.draws_moves => "grab",
             (Some(Target::Node(_)), Drag::Cuts) if pane.data.layout.partition.is_divided() => {
                 "grab"
             }
@@ -199,15 +235,21 @@ impl Pressed {
         *self.path.last().expect("a path begins with the press")
     }
 
-    fn move_to(&mut self, position: Position, pane: &Pane, fx: &mut Effects) {
+    fn move_to(&mut self, position: Position, pane: &Pane, fx: &mut Effects) -> Option<Gesture> {
         let point = in_layout(position, pane);
         let is_slip = !self.is_dragged() && self.is_near(position);
         if is_slip || self.end_point().distance(point) < 2.0 {
-            return;
+            return None;
         }
         self.path.push(point);
         fx.push(Effect::CancelLongPress);
-        if self.drag == Drag::Points {
+        if let Some(pen) = &mut self.pen {
+            // The ink bypasses the virtual DOM, which renders only when the stroke reaches a node.
+            fx.push(Effect::DrawInk(pane.slot, shapes::points(&self.path)));
+            if pen.move_to((point, position.in_window), pane) && pen.has_left {
+                return Some(Gesture::Stroke(WhiteboardIntent::Draw(pen.stroke.clone())));
+            }
+        } else if self.drag == Drag::Points {
             let tail = &self.path[self.path.len().saturating_sub(TRAIL_POINTS_MAX)..];
             fx.push(Effect::DrawTrail(pane.slot, shapes::points(tail)));
         } else if self.can_cut() {
@@ -218,11 +260,15 @@ impl Pressed {
         {
             fx.push(Effect::DrawLasso(pane.slot, drag_outline(self.path[0], point)));
         }
+        None
     }
 
     /// What the press means once it is released.
     fn gesture(&self, pane: &Pane) -> Option<Gesture> {
-        if !self.is_dragged() {
+        if self.pen.as_ref().is_some_and(|pen| pen.has_left) {
+            return Some(Gesture::Stroke(WhiteboardIntent::LetGo));
+        }
+        if !self.is_dragged() || self.pen.is_some() {
             return Some(Gesture::Select(self.target.clone()));
         }
         if self.drag == Drag::Points {
@@ -235,9 +281,9 @@ impl Pressed {
             return Some(Gesture::Move(id, side));
         }
         if self.can_cut()
-            && let Some(stroke) = Stroke::new(self.path.clone())
+            && let Some(line) = Line::new(self.path.clone())
         {
-            return Some(cut(&stroke, &self.path, pane));
+            return Some(cut(&line, &self.path, pane));
         }
         // Any other drag is a click that has slipped far.
         self.target.clone().map(|target| Gesture::Select(Some(target)))
@@ -248,21 +294,21 @@ fn in_layout(position: Position, pane: &Pane) -> Point {
     pane.data.layout.camera().to_layout(position.in_drawing)
 }
 
-fn cut(stroke: &Stroke, path: &[Point], pane: &Pane) -> Gesture {
-    let nodes = set_apart(stroke, path, pane);
+fn cut(line: &Line, path: &[Point], pane: &Pane) -> Gesture {
+    let nodes = set_apart(line, path, pane);
     let name = |id: &ActorId| pane.data.frame.scene.actor_name(*id).to_owned();
-    match stroke {
+    match line {
         _ if nodes.is_empty() => Gesture::MissedCut,
-        Stroke::Lasso(_) => Gesture::Partition(nodes.iter().map(name).collect()),
-        Stroke::Cut(_) => Gesture::Cut(nodes),
+        Line::Lasso(_) => Gesture::Partition(nodes.iter().map(name).collect()),
+        Line::Cut(_) => Gesture::Cut(nodes),
     }
 }
 
-/// The nodes on one side of a stroke along this path.
-fn set_apart(stroke: &Stroke, path: &[Point], pane: &Pane) -> Vec<ActorId> {
+/// The nodes on one side of a line along this path.
+fn set_apart(line: &Line, path: &[Point], pane: &Pane) -> Vec<ActorId> {
     let layout = &pane.data.layout;
-    let (Stroke::Lasso(polygon) | Stroke::Cut(polygon)) = stroke;
-    if let Stroke::Cut(_) = stroke {
+    let (Line::Lasso(polygon) | Line::Cut(polygon)) = line;
+    if let Line::Cut(_) = line {
         // A line is continued at both ends, so even one beside the cluster would divide it.
         if !passes_between_nodes(path, pane) {
             return Vec::new();
@@ -289,12 +335,12 @@ fn passes_between_nodes(path: &[Point], pane: &Pane) -> bool {
 
 /// The SVG path of a frame around each node that the line would cut off from the greater part.
 fn preview(path: &[Point], pane: &Pane) -> String {
-    let Some(stroke) = Stroke::new(path.to_vec()) else { return String::new() };
-    let nodes = set_apart(&stroke, path, pane);
+    let Some(line) = Line::new(path.to_vec()) else { return String::new() };
+    let nodes = set_apart(&line, path, pane);
     let layout = &pane.data.layout;
     let (inside, outside): (Vec<&Placement>, Vec<&Placement>) =
         layout.placements.iter().partition(|node| nodes.contains(&node.id));
-    let is_across_cluster = matches!(stroke, Stroke::Cut(_)) && layout.tree.is_none();
+    let is_across_cluster = matches!(line, Line::Cut(_)) && layout.tree.is_none();
     let cut_off = if is_across_cluster && outside.len() < inside.len() { outside } else { inside };
     let frame = |node: &Placement| {
         let (area, corner) = render::spotlight::node_halo(layout, node);

@@ -52,6 +52,8 @@ pub(crate) const LASSO: &str = "lasso";
 pub(crate) const CUT_PREVIEW: &str = "cut-preview";
 /// The same for the line that only points at something.
 pub(crate) const TRAIL: &str = "trail";
+/// The same for the line of a stroke, which the whiteboard draws.
+pub(crate) const INK: &str = "ink";
 /// The same for the outline of what a press would select.
 pub(crate) const HOVER: &str = "hover";
 

@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use gloo_events::{EventListenerOptions, EventListenerPhase};
 use js_sys::Reflect;
-use scene::Point;
+use scene::{ActorId, Point, Rect};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, EventTarget, KeyboardEvent, MouseEvent, PointerEvent};
 use yew::Callback;
@@ -21,10 +21,12 @@ const DRAWINGS: &str = ".picture:not([inert]) .cluster";
 const BLANK: &str = ".page, .main, .caption-row, .earlier, .earlier ol, .narration, .small-line, .picture, \
     .pane, .stage-room, .stage, .drawing, .key-table, .logs, .logs :is(div, table, tr, td:empty)";
 
+/// The place of an entry in a log on the whiteboard, from which it can be dragged.
+const ENTRY: &str = ".is-whiteboard .log-slot:has(> span.cell)";
+
 /// What the pointer has done.
-#[derive(Clone, Copy)]
 pub(crate) enum PointerInput {
-    Down(Position, Press),
+    Down(Position, Press, Option<PressedEntry>),
     /// A move while pressed.
     Move(Position),
     Up,
@@ -46,6 +48,14 @@ pub(crate) struct Position {
     /// In the drawing's CSS pixels, which differ from those of the window if the page is enlarged.
     pub(crate) in_drawing: Point,
     pub(crate) in_window: Point,
+}
+
+/// The log entry under a press.
+pub(crate) struct PressedEntry {
+    pub(crate) node: ActorId,
+    pub(crate) index: u64,
+    /// The place for this index in the log of each node, in the window.
+    pub(crate) slots: Vec<(ActorId, Rect)>,
 }
 
 /// How the pointer was pressed.
@@ -106,7 +116,7 @@ impl Tracker {
         let position = position(event, &drawing);
         self.pressed.replace(Some(drawing));
         self.owns_click.set(true);
-        self.report.emit(PointerInput::Down(position, press));
+        self.report.emit(PointerInput::Down(position, press, pressed_entry(event)));
     }
 
     fn on_move(&self, event: &PointerEvent) {
@@ -168,7 +178,8 @@ fn drawing_under(event: &MouseEvent) -> Option<Element> {
         return Some(drawing);
     }
     let target: Element = event.target()?.dyn_into().ok()?;
-    if !target.matches(BLANK).ok()? || is_on_scroll_bar(event, &target) {
+    let is_blank = target.matches(BLANK).ok()? && !is_on_scroll_bar(event, &target);
+    if !is_blank && events::closest(event, ENTRY).is_none() {
         return None;
     }
     let scope = events::closest(event, ".pane, .page")?;
@@ -178,6 +189,18 @@ fn drawing_under(event: &MouseEvent) -> Option<Element> {
     let drawings = document::elements(scope.query_selector_all(DRAWINGS).ok());
     let visible = drawings.filter(|drawing| bounds::in_window(drawing).width > 0.0);
     visible.min_by(|one, other| distance(one).total_cmp(&distance(other)))
+}
+
+fn pressed_entry(event: &MouseEvent) -> Option<PressedEntry> {
+    let node_of = |slot: &Element| slot.get_attribute("data-node")?.parse().ok();
+    let pressed = events::closest(event, ENTRY)?;
+    let index: u64 = pressed.get_attribute("data-index")?.parse().ok()?;
+    let logs = events::closest(event, ".logs")?;
+    let column = logs.query_selector_all(&format!("[data-index='{index}']")).ok();
+    let slots = document::elements(column)
+        .filter_map(|slot| Some((node_of(&slot)?, bounds::in_window(&slot))))
+        .collect();
+    Some(PressedEntry { node: node_of(&pressed)?, index, slots })
 }
 
 fn is_on_scroll_bar(event: &MouseEvent, element: &Element) -> bool {

@@ -1,15 +1,19 @@
-//! The whiteboard: the user selects a node, chooses what it does, ticks who hears it, and sends.
+//! The whiteboard: the user drags from a node through those that hear it, or composes the same move in
+//! the dock.
 //!
 //! This file has the move that is being composed. A finished move is a command like any other, so
 //! Undo, links and slides need nothing from here.
 
 mod author;
 pub(crate) mod challenge;
+mod drawing;
 mod faults;
 mod help;
-pub(crate) mod lists;
+mod ink;
+mod late;
 pub(crate) mod overlay;
 pub(crate) mod row;
+mod story;
 #[cfg(test)]
 mod tests;
 
@@ -22,13 +26,14 @@ use system_api::whiteboard::{Hearers, LateMessage, Offer, Options, move_text};
 use system_api::whiteboard::{NodeId, NodeSet};
 use view_model::{Frame, Selection, Sentence};
 
+use self::drawing::Drawing;
 use crate::base::ByAddress;
 use crate::features::caption::CaptionText;
 use crate::features::faults::SELECTION_BUTTONS;
 use crate::pane::Pane;
 use crate::session::intervention::Intervention;
 use crate::ui::effect::{Effect, Effects, JobKind};
-use crate::ui::intent::{Intent, PageAction, ViewIntent, WhiteboardIntent};
+use crate::ui::intent::{Intent, PageAction, StoryIntent, Stroke, ViewIntent, WhiteboardIntent};
 use crate::workspace::Workspace;
 
 /// The id of the button that makes the move.
@@ -44,18 +49,23 @@ pub(crate) struct Whiteboard {
     late: Vec<LateMessage>,
     moves: Vec<ListedMove>,
     draft: Option<Draft>,
+    drawing: Option<Drawing>,
     help: help::Help,
+    pub(crate) story: story::Story,
     form: author::Form,
     /// The search for a solution. It ends with the next move.
     search: Option<SearchProgress>,
 }
 
 /// A move that is yet to be sent.
+#[derive(Clone)]
 struct Draft {
     offer: Offer,
     hearers: NodeSet,
     /// The value of a request.
     text: String,
+    /// The value with which the offer is worded.
+    example: String,
     up_to: Option<u64>,
     options: Options,
     /// Why it could not be made.
@@ -66,19 +76,14 @@ impl Whiteboard {
     /// Reads the lists again if the run or the selection has changed. A draft lasts as long as its
     /// move is on offer.
     pub(crate) fn refresh(&mut self, pane: &Pane) {
+        self.story.refresh(pane);
         let state = (pane.data.panel_frame.clone(), pane.selected_actor());
         if self.read_for.as_ref() == Some(&state) {
             return;
         }
         let board = pane.run.simulation.whiteboard();
-        self.offers = state.1.map_or_default(|node| board.offers(Some(node)));
-        self.offers.extend(board.offers(None));
-        // A spare server runs, but is not in the picture.
-        let shown: NodeSet =
-            pane.data.frame.scene.actors.iter().map(|actor| NodeId(actor.id)).collect();
-        for offer in &mut self.offers {
-            offer.audience = offer.audience.intersection(shown);
-        }
+        self.offers = state.1.map_or_default(|node| offers(Some(node), pane));
+        self.offers.extend(offers(None, pane));
         let script = pane.run.simulation.script();
         self.late = board.late_messages();
         self.late.retain(|late| script.offers(&format!("send {}", late.name)));
@@ -118,6 +123,9 @@ impl Whiteboard {
     /// only ends the draft. `None` if it means nothing.
     #[expect(clippy::wildcard_enum_match_arm, reason = "only a selection has another meaning")]
     pub(crate) fn meaning_of(&self, intent: Intent, pane: &Pane) -> Option<Intent> {
+        if self.story.is_open() && intent == Intent::of(PageAction::Escape) {
+            return Some(StoryIntent::Close.into());
+        }
         let Some(draft) = &self.draft else { return Some(intent) };
         if intent == Intent::of(PageAction::Escape) {
             return Some(Intent::Whiteboard(WhiteboardIntent::Cancel));
@@ -151,16 +159,22 @@ impl Whiteboard {
             (WhiteboardIntent::Challenge(intent), _) => {
                 self.handle_challenge(intent, workspace, fx);
             }
+            (WhiteboardIntent::Story(intent), _) => {
+                self.story.handle(intent, &mut workspace.session, fx);
+            }
             (WhiteboardIntent::Author(intent), _) => self.handle_author(intent, workspace, fx),
+            (WhiteboardIntent::Draw(stroke), _) => self.draw(&stroke, workspace, fx),
+            (WhiteboardIntent::LetGo, _) => self.let_go(workspace, fx),
+            (WhiteboardIntent::DropStroke, _) => self.drawing = None,
             (_, None) => {}
             (WhiteboardIntent::Toggle(id), Some(draft)) => {
                 if !draft.hearers.insert(NodeId(id)) {
                     draft.hearers.remove(NodeId(id));
                 }
             }
-            (WhiteboardIntent::ToggleAll, Some(draft)) => {
-                draft.hearers =
-                    if draft.is_for_all() { NodeSet::default() } else { draft.offer.audience };
+            (WhiteboardIntent::SendToNobody, Some(draft)) => {
+                draft.hearers = NodeSet::default();
+                self.send(workspace, fx);
             }
             (WhiteboardIntent::HoldReplies, Some(draft)) => draft.options.holds_replies ^= true,
             (WhiteboardIntent::HoldDisks, Some(draft)) => draft.options.holds_disks ^= true,
@@ -183,14 +197,7 @@ impl Whiteboard {
         if challenge::Challenge::of(workspace).is_some_and(|challenge| challenge.is_solved) {
             return;
         }
-        let draft = Draft {
-            hearers: offer.audience.without(offer.left_out),
-            text: workspace.pane().run.simulation.whiteboard().example().to_owned(),
-            up_to: None,
-            options: Options::default(),
-            error: None,
-            offer,
-        };
+        let draft = Draft::new(offer, workspace.pane());
         let has_choice = !draft.offer.audience.is_empty() || draft.asks_for_value();
         self.draft = Some(draft);
         if has_choice { fx.push(Effect::FocusAfterRender(SEND)) } else { self.send(workspace, fx) }
@@ -198,10 +205,7 @@ impl Whiteboard {
 
     fn send(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
         let Some(draft) = &mut self.draft else { return };
-        let command = draft.command(workspace.pane());
-        match command
-            .and_then(|command| workspace.session.intervene(&Intervention::what_if(&command), fx))
-        {
+        match draft.make(workspace, fx) {
             Ok(()) => {
                 self.draft = None;
                 fx.push(Effect::FocusAfterRender(SELECTION_BUTTONS));
@@ -210,10 +214,42 @@ impl Whiteboard {
         }
     }
 
+    fn draw(&mut self, stroke: &Stroke, workspace: &mut Workspace, fx: &mut Effects) {
+        if self.drawing.is_none() {
+            workspace.session.finish_move(fx);
+            if challenge::Challenge::of(workspace).is_some_and(|challenge| challenge.is_solved) {
+                return;
+            }
+            // A move that was chosen in the dock keeps its value and its options.
+            let pane = workspace.pane();
+            let open = self.draft.as_ref().filter(|draft| {
+                pane.selected_actor().is_none_or(|node| node == stroke.from) && !draft.is_wait()
+            });
+            self.drawing = Some(Drawing::new(stroke, open, pane));
+            // The dock shows what else the node can do, such as crash after its move.
+            if self.draft.is_none() {
+                workspace.handle_view(ViewIntent::Select(Some(Selection::Actor(stroke.from))), fx);
+            }
+        }
+        if let Some(drawing) = &mut self.drawing {
+            drawing.follow(&stroke.visits, workspace.pane());
+        }
+    }
+
+    fn let_go(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
+        let Some(drawing) = self.drawing.take() else { return };
+        if let Some(draft) = drawing.draft().filter(|_| drawing.is_ready) {
+            let result = draft.make(workspace, fx);
+            if fx.report(result).is_some() {
+                self.draft = None;
+            }
+        }
+    }
+
     /// What the caption says while a move is composed, and before the first one.
     pub(crate) fn caption(&self, pane: &Pane) -> Option<CaptionText> {
-        if let Some(question) = self.question(pane) {
-            return Some(CaptionText::Move(question, Sentence::default()));
+        if let Some((question, next)) = self.prompt(pane) {
+            return Some(CaptionText::Move(question, next.into()));
         }
         // Whoever follows a figure of the paper has to know this before it is too late.
         let unlike_paper = pane.run.system.system.spec().whiteboard.unlike_paper;
@@ -226,26 +262,65 @@ impl Whiteboard {
         })
     }
 
-    /// What the caption asks while a move is composed.
-    fn question(&self, pane: &Pane) -> Option<Sentence> {
-        let draft = self.draft.as_ref()?;
-        let example = pane.run.simulation.whiteboard().example();
-        let mut question = if draft.text == example || !draft.asks_for_value() {
-            draft.offer.deed.clone()
-        } else {
-            // The offer was worded with the example.
-            format!("{}: {}", draft.offer.label, draft.text).into()
-        };
-        question.push_str(if draft.is_wait() {
-            ". Who stays in touch?"
-        } else {
-            ". Who hears it?"
-        });
-        Some(question)
+    /// What the caption asks while a move is drawn or composed, and how to go on.
+    fn prompt(&self, pane: &Pane) -> Option<(Sentence, String)> {
+        match &self.drawing {
+            Some(drawing) => Some(drawing.caption(pane)),
+            None => Some((self.draft.as_ref()?.question(), String::new())),
+        }
     }
 }
 
+/// The moves of a node, or without one those of the whole cluster.
+fn offers(node: Option<ActorId>, pane: &Pane) -> Vec<Offer> {
+    // A spare server runs, but is not in the picture.
+    let shown: NodeSet =
+        pane.data.frame.scene.actors.iter().map(|actor| NodeId(actor.id)).collect();
+    let mut offers = pane.run.simulation.whiteboard().offers(node);
+    for offer in &mut offers {
+        offer.audience = offer.audience.intersection(shown);
+    }
+    offers
+}
+
 impl Draft {
+    fn new(offer: Offer, pane: &Pane) -> Self {
+        let example = pane.run.simulation.whiteboard().example().to_owned();
+        Self {
+            hearers: offer.audience.without(offer.left_out),
+            text: example.clone(),
+            example,
+            up_to: None,
+            options: Options::default(),
+            error: None,
+            offer,
+        }
+    }
+
+    /// What it does, without a full stop.
+    fn action(&self) -> Sentence {
+        if self.asks_for_value() && self.text != self.example {
+            return format!("{}: {}", self.offer.label, self.text).into();
+        }
+        let mut action = self.offer.deed.clone();
+        if let Some(index) = self.up_to {
+            action.push_str(&format!(" up to entry {index}"));
+        }
+        action
+    }
+
+    fn question(&self) -> Sentence {
+        let mut question = self.action();
+        question.push_str(if self.is_wait() { ". Who stays in touch?" } else { ". Who hears it?" });
+        question
+    }
+
+    /// The error is a message for the user.
+    fn make(&self, workspace: &mut Workspace, fx: &mut Effects) -> Result<(), String> {
+        let command = self.command(workspace.pane())?;
+        workspace.session.intervene(&Intervention::what_if(&command), fx)
+    }
+
     fn is_for_all(&self) -> bool {
         self.hearers == self.offer.audience
     }

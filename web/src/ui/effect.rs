@@ -38,6 +38,8 @@ pub(crate) enum Effect {
     /// Draws a speaker's trail through these SVG points.
     DrawTrail(Slot, String),
     FadeTrail(Slot),
+    /// Draws a stroke on the whiteboard through these SVG points.
+    DrawInk(Slot, String),
     StartLongPress,
     CancelLongPress,
     /// Resolves the promise of a `window.synod` call with success.

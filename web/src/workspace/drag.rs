@@ -14,6 +14,12 @@ impl Workspace {
             Drag::Points
         }
     }
+
+    /// Whether a drag from a node is a move: on the whiteboard, unless **Pointer** is on.
+    pub(crate) fn draws_moves(&self) -> bool {
+        let is_pointer_on = self.session.is_free() && self.drag() == Drag::Points;
+        self.takes_moves() && !is_pointer_on
+    }
 }
 
 #[cfg(test)]

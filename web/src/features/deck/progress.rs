@@ -9,6 +9,9 @@ use crate::ports::storage::Store;
 const KEY_PREFIX: &str = "synod.lesson/";
 /// Has the id of each challenge that was won, on a line of its own.
 const WINS: &str = "synod.challenges";
+/// Has the fewest moves with which each was won, as lines such as `second-vote 2`. Earlier releases
+/// kept none.
+const SCORES: &str = "synod.scores";
 
 /// Has the name of the built-in deck that was shown last.
 const LATEST: &str = "synod.latest";
@@ -70,7 +73,20 @@ pub(crate) fn wins(store: &impl Store) -> Vec<String> {
     store.read(WINS).unwrap_or_default().lines().map(str::to_owned).collect()
 }
 
-pub(crate) fn record_win(store: &impl Store, id: &str) {
+/// The fewest moves with which the reader has won a built-in challenge.
+pub(crate) fn score(store: &impl Store, id: &str) -> Option<usize> {
+    let scores = store.read(SCORES)?;
+    let (_, moves) =
+        scores.lines().filter_map(|line| line.split_once(' ')).find(|own| own.0 == id)?;
+    moves.parse().ok()
+}
+
+pub(crate) fn record_win(store: &impl Store, id: &str, moves: usize) {
+    if score(store, id).is_none_or(|best| moves < best) {
+        let (scores, newest) = (store.read(SCORES).unwrap_or_default(), format!("{id} {moves}"));
+        let others = scores.lines().filter(|line| line.split(' ').next() != Some(id));
+        store.write(SCORES, &others.chain([&*newest]).collect::<Vec<_>>().join("\n"));
+    }
     let mut ids = wins(store);
     ids.retain(|other| other != id);
     ids.push(id.to_owned());
@@ -121,6 +137,17 @@ mod tests {
         store.write("synod.lesson/raft", "title\nmoved\nremoved");
         let ids = ["title", "new", "moved", "sources"].map(str::to_owned);
         assert_eq!(Progress::read(&store, "raft", &ids), Progress::Started { seen: 2, slide: 2 });
+    }
+
+    #[test]
+    fn keeps_the_best_score() {
+        let store = MemoryStore::default();
+        store.write(WINS, "old");
+        for (id, moves) in [("one", 5), ("other", 4), ("one", 3), ("one", 6)] {
+            record_win(&store, id, moves);
+        }
+        assert_eq!(["old", "one", "other"].map(|id| score(&store, id)), [None, Some(3), Some(4)]);
+        assert_eq!(wins(&store), ["old", "other", "one"]);
     }
 
     #[test]

@@ -26,13 +26,3 @@ pub(crate) fn view(lines: &[CodeLine]) -> Html {
         }
     }
 }
-
-/// The same lines once the bug is removed.
-pub(crate) fn restored(lines: &[CodeLine]) -> Html {
-    html! {
-        <div class="bug-banner is-restored">
-            <b>{ "With this rule" }</b>
-            <ul>{ for lines.iter().map(|line| html! { <li>{ line.code }</li> }) }</ul>
-        </div>
-    }
-}

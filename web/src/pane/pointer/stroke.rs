@@ -1,60 +1,104 @@
-//! The geometry of a line that the pointer draws across the stage.
+//! Follows a drag from a node or a log entry on the whiteboard, and records what it passes through.
+//! The whiteboard decides which move that is.
 
-use scene::Point;
+use render::layout::{Layout, Placement};
+use scene::{ActorId, Group, Point, Rect, clamp};
 
-/// A shorter stroke is accidental, in layout units.
-const LENGTH_MIN: f64 = 60.0;
-/// A stroke is closed if the gap between its ends is less than this fraction of its length.
-const GAP_MAX: f64 = 0.35;
-/// Farther than any node.
-const FAR: f64 = 1e5;
+use crate::pane::Pane;
+use crate::ports::pointer::PressedEntry;
+use crate::ui::intent::{Stroke, Visit};
 
-/// What a stroke means, with the polygon around the nodes that it sets apart.
-pub(super) enum Stroke {
-    /// A closed stroke.
-    Lasso(Vec<Point>),
-    /// An open stroke, continued straight at both ends. The polygon is the left or upper part.
-    Cut(Vec<Point>),
+/// How far the area of a tree reaches beyond its cards and servers, in layout units.
+const TREE_MARGIN: f64 = 16.0;
+
+/// A stroke that is being drawn.
+pub(super) struct Pen {
+    pub(super) stroke: Stroke,
+    /// Where each log has the dragged entry, or would have it, in the window.
+    slots: Vec<(ActorId, Rect)>,
+    /// The pointer's last position in the layout, and in the window.
+    last: (Point, Point),
+    /// Whether it has left the node or the entry at which it began. Until then it is a click.
+    pub(super) has_left: bool,
 }
 
-impl Stroke {
-    /// `None` if the stroke is too short to mean anything.
-    pub(super) fn new(mut points: Vec<Point>) -> Option<Self> {
-        let (start, end) = (*points.first()?, *points.last()?);
-        let length: f64 = points.windows(2).map(|ends| ends[0].distance(ends[1])).sum();
-        if length < LENGTH_MIN {
-            return None;
+impl Pen {
+    pub(super) const fn at_node(from: ActorId, start: (Point, Point)) -> Self {
+        let stroke = Stroke { from, entry: None, visits: Vec::new() };
+        Self { stroke, slots: Vec::new(), last: start, has_left: false }
+    }
+
+    pub(super) fn at_entry(entry: PressedEntry, start: (Point, Point)) -> Self {
+        let stroke = Stroke { from: entry.node, entry: Some(entry.index), visits: Vec::new() };
+        Self { stroke, slots: entry.slots, last: start, has_left: false }
+    }
+
+    /// Draws on in a straight line, and returns whether that has changed the stroke.
+    pub(super) fn move_to(&mut self, end: (Point, Point), pane: &Pane) -> bool {
+        let before = (self.has_left, self.stroke.visits.len());
+        self.has_left |= !self.is_at_origin(end, &pane.data.layout);
+        // A fast hand passes several nodes between two events, and their order matters.
+        let mut passed = self.passed(end, pane);
+        passed.sort_by(|one, other| one.0.total_cmp(&other.0));
+        for (_, visit) in passed {
+            let latest = self.stroke.visits.last().copied();
+            if visit != latest.unwrap_or(Visit::Node(self.stroke.from)) {
+                self.stroke.visits.push(visit);
+            }
         }
-        if start.distance(end) < GAP_MAX * length {
-            return Some(Self::Lasso(points));
+        self.last = end;
+        before != (self.has_left, self.stroke.visits.len())
+    }
+
+    fn is_at_origin(&self, (point, in_window): (Point, Point), layout: &Layout) -> bool {
+        let from = self.stroke.from;
+        if self.stroke.entry.is_some() {
+            return self.slots.iter().any(|(id, slot)| *id == from && slot.contains(in_window));
         }
-        let along = start.direction_to(end);
-        let aside = along.perpendicular();
-        let depth = if aside.x + aside.y < 0.0 { FAR } else { -FAR };
-        let (before, after) = (start.advanced(along, -FAR), end.advanced(along, FAR));
-        points.extend([after, after.advanced(aside, depth), before.advanced(aside, depth), before]);
-        Some(Self::Cut(points))
+        layout.placement(from).is_some_and(|node| node.distance(point) <= 0.0)
+    }
+
+    /// What the line to this end touches, each with its place along the line from 0 to 1.
+    fn passed(&self, end: (Point, Point), pane: &Pane) -> Vec<(f64, Visit)> {
+        let mut passed = Vec::new();
+        for node in &pane.data.layout.placements {
+            if touches(node, self.last.0, end.0) {
+                passed.push((nearest(self.last.0, end.0, node.centre), Visit::Node(node.id)));
+            }
+        }
+        for (id, slot) in &self.slots {
+            if slot.crosses(self.last.1, end.1) {
+                passed.push((nearest(self.last.1, end.1, slot.centre()), Visit::Node(*id)));
+            }
+        }
+        if passed.is_empty() && tree_area(pane).is_some_and(|area| area.contains(end.0)) {
+            passed.push((1.0, Visit::Tree));
+        }
+        passed
     }
 }
 
-/// The even-odd rule: a point is inside if the ray to its right crosses an odd number of edges.
-pub(super) fn contains(polygon: &[Point], p: Point) -> bool {
-    let edges = polygon.iter().zip(polygon.iter().cycle().skip(1));
-    let crossings = edges.filter(|(a, b)| {
-        (a.y <= p.y) != (b.y <= p.y) && p.x < a.x + (p.y - a.y) / (b.y - a.y) * (b.x - a.x)
-    });
-    crossings.count() % 2 == 1
+/// Only the body counts. A hand that passes a node comes close to it, and crosses its label.
+fn touches(node: &Placement, from: Point, to: Point) -> bool {
+    if node.is_framed {
+        return node.frame.crosses(from, to);
+    }
+    from.lerp(to, nearest(from, to, node.centre)).distance(node.centre) <= node.radius
 }
 
-/// Whether two lines cross, each given by its points.
-pub(super) fn crosses(one: &[Point], other: &[Point]) -> bool {
-    let separates = |line: &[Point], ends: &[Point]| {
-        let normal = line[0].direction_to(line[1]).perpendicular();
-        let is_left =
-            |end: Point| (end.x - line[0].x) * normal.x + (end.y - line[0].y) * normal.y < 0.0;
-        is_left(ends[0]) != is_left(ends[1])
-    };
-    one.windows(2).any(|first| {
-        other.windows(2).any(|second| separates(first, second) && separates(second, first))
-    })
+/// The place on a line that is nearest to a point, from 0 to 1.
+fn nearest(from: Point, to: Point, point: Point) -> f64 {
+    let direction = from.direction_to(to);
+    let along = (point.x - from.x) * direction.x + (point.y - from.y) * direction.y;
+    clamp(along / from.distance(to).max(f64::EPSILON), 0.0, 1.0)
+}
+
+/// The band across the stage in which a tree and its servers are drawn.
+fn tree_area(pane: &Pane) -> Option<Rect> {
+    let (layout, scene) = (&pane.data.layout, &pane.data.frame.scene);
+    let cards = layout.tree.as_ref()?.cards.iter().map(|card| card.bounds);
+    let servers = scene.actors.iter().filter(|actor| actor.group == Group::Server);
+    let bodies = servers.filter_map(|actor| layout.placement(actor.id)).map(Placement::bounds);
+    let content = cards.chain(bodies).reduce(|all, next| all.union(&next))?.inflated(TREE_MARGIN);
+    Some(Rect::new(0.0, content.y, layout.stage().width, content.height))
 }

@@ -4,6 +4,7 @@ use render::layout::Traffic;
 
 use super::*;
 use crate::test_support::workspace;
+use crate::ui::intent::Visit;
 use crate::workspace::Workspace;
 
 fn playground(system: &str) -> Workspace {
@@ -33,7 +34,7 @@ impl Hand {
     fn trace(&mut self, path: &[Point], pane: &Pane) -> Option<Gesture> {
         let fx = &mut Effects::default();
         let mut send = |input| self.pointer.update(input, self.drag, pane, self.now_ms, fx);
-        send(PointerInput::Down(position(path[0], pane), self.press));
+        send(PointerInput::Down(position(path[0], pane), self.press, None));
         for point in &path[1..] {
             send(PointerInput::Move(position(*point, pane)));
         }
@@ -172,4 +173,40 @@ fn line_cuts_only_if_it_passes_between_nodes() {
     }
     assert_eq!(mouse().trace(&[top, top.offset(0.0, 80.0)], pane), Some(Gesture::MissedCut));
     assert_eq!(mouse().trace(&[top, top.offset(0.0, 46.0)], pane), None);
+}
+
+/// The stroke that a hand on the whiteboard reports last, if it lets go of one.
+fn stroke_along(path: &[Point], pane: &Pane) -> Option<Vec<Visit>> {
+    let fx = &mut Effects::default();
+    let mut pointer = Pointer { draws_moves: true, ..Pointer::default() };
+    let mut send = |input| pointer.update(input, Drag::Cuts, pane, 0.0, fx);
+    send(PointerInput::Down(position(path[0], pane), Press::Mouse, None));
+    let mut visits = None;
+    for point in &path[1..] {
+        if let Some(Gesture::Stroke(WhiteboardIntent::Draw(stroke))) =
+            send(PointerInput::Move(position(*point, pane)))
+        {
+            visits = Some(stroke.visits);
+        }
+    }
+    visits.filter(|_| send(PointerInput::Up) == Some(Gesture::Stroke(WhiteboardIntent::LetGo)))
+}
+
+#[test]
+fn stroke_visits_only_the_bodies_that_it_crosses() {
+    let page = playground("raft");
+    let pane = page.pane();
+    let [first, second, third, ..] = &pane.data.layout.placements[..] else { panic!("five nodes") };
+    let direction = first.centre.direction_to(second.centre);
+
+    let slipped = first.centre.advanced(direction, first.radius - 1.0);
+    assert_eq!(stroke_along(&[first.centre, slipped], pane), None);
+
+    let near = second.centre.advanced(direction, -second.radius - 2.0);
+    assert_eq!(stroke_along(&[first.centre, near], pane), Some(Vec::new()));
+
+    // No event falls on the second node.
+    let beyond = second.centre.advanced(direction, 3.0 * second.radius);
+    let visits = stroke_along(&[first.centre, beyond, third.centre], pane);
+    assert_eq!(visits, Some(vec![Visit::Node(second.id), Visit::Node(third.id)]));
 }

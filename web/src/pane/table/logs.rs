@@ -188,8 +188,18 @@ fn row(
                 Ring::Subject => "is-stressed",
             });
             let narrow = has_only_terms(panel, index).then_some("is-narrow");
+            // The spotlight is on this log, and on an entry that only others have here.
+            let has_subject =
+                |row| matches!(Ring::of(scene, panel, row, index), Some(Ring::Subject));
+            let is_lacking = ring.is_none()
+                && scene.spotlight.of_actor(row.actor) == Prominence::Highlighted
+                && panel.rows.iter().any(has_subject);
             html! {
-                <span class={classes!("log-slot", narrow, ring)}>
+                <span
+                    class={classes!("log-slot", narrow, ring, is_lacking.then_some("is-lacking"))}
+                    data-node={row.actor.to_string()}
+                    data-index={index.to_string()}
+                >
                     { cell(index, &panel.rows[number], panel, scene) }
                     { marks(index, row) }
                 </span>

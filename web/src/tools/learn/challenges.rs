@@ -1,8 +1,9 @@
-//! The challenges by topic, with those that the reader has won.
+//! The challenges by chapter, with those that the reader has won and their scores.
 
+use catalog::challenges::levels::{CHAPTERS, Chapter};
 use yew::{Callback, Html, html};
 
-use super::course::{Course, Lesson, Level};
+use super::course::{Course, Level};
 use crate::ui::intent::Intent;
 
 pub(super) fn shelf(course: &Course, intent: &Callback<Intent>) -> Html {
@@ -17,20 +18,18 @@ pub(super) fn shelf(course: &Course, intent: &Callback<Intent>) -> Html {
                     onclick={intent.reform(move |_| open.clone())}
                 >
                     <b>{ format!("{}. {}", level.index + 1, level.title) }</b>
-                    if level.is_won { { " " }<span class="is-done">{ "✓ solved" }</span> }
+                    if level.is_won { { " " }<span class="is-done">{ result(level) }</span> }
                 </button>
             </li>
         }
     };
-    let topic = |lesson: &Lesson| {
-        let levels = course.levels_of(lesson);
+    let chapter = |chapter: &Chapter| {
+        let is_own = |level: &&Level| chapter.levels.iter().any(|own| own.id == level.id);
         html! {
-            if !levels.is_empty() {
-                <section>
-                    <h2>{ lesson.topic().to_owned() }</h2>
-                    <ul>{ for levels.into_iter().map(level) }</ul>
-                </section>
-            }
+            <section>
+                <h2>{ chapter.title }</h2>
+                <ul>{ for course.levels.iter().filter(is_own).map(level) }</ul>
+            </section>
         }
     };
     html! {
@@ -38,7 +37,15 @@ pub(super) fn shelf(course: &Course, intent: &Callback<Intent>) -> Html {
             <p class="learn-lead">
                 { "In each, one rule is missing. Decide who hears what, until the cluster breaks." }
             </p>
-            <div class="more-topics">{ for course.lessons.iter().map(topic) }</div>
+            <div class="more-topics">{ for CHAPTERS.iter().map(chapter) }</div>
         </>
+    }
+}
+
+fn result(level: &Level) -> String {
+    match level.score {
+        Some(score) if score <= level.best => format!("✓ {score} moves ★"),
+        Some(score) => format!("✓ {score} moves, best {}", level.best),
+        None => "✓ solved".to_owned(),
     }
 }

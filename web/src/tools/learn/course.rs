@@ -30,6 +30,9 @@ pub(super) struct Level {
     /// The name of its system, which is also that of the lesson that it belongs to.
     pub(super) system: String,
     pub(super) is_won: bool,
+    /// The fewest moves with which the reader has won it, and the fewest that are known to win.
+    pub(super) score: Option<usize>,
+    pub(super) best: usize,
 }
 
 /// One thing to do.
@@ -56,6 +59,8 @@ impl Course {
                 title: decks::title(slide),
                 system: runs.0.system.clone(),
                 is_won: wins.contains(&slide.id),
+                score: progress::score(store, &slide.id),
+                best: decks::tasks::solution(&runs.0).len(),
             });
         }
         Self {
@@ -168,7 +173,7 @@ mod tests {
 
         show(&store, CHALLENGES.name, levels[1].index..levels[1].index + 1);
         assert_eq!(next().1, levels[1].open());
-        progress::record_win(&store, &levels[1].id);
+        progress::record_win(&store, &levels[1].id, 4);
         assert_eq!(next().1, levels[2].open());
     }
 }

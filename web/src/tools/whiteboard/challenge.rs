@@ -1,25 +1,15 @@
-//! The frame of a task on the whiteboard: its goal and the missing rule above the picture, and its
-//! buttons below.
+//! A task on the whiteboard: how far the reader is, and the two ways to play it again.
 
-use catalog::challenges;
+mod panel;
+
+use catalog::challenges::{self, levels};
 use catalog::decks::{CHALLENGES, Moment};
 use playback::OpensAt;
-use run_format::{Action, SavedRun, Trigger};
-use view_model::{Sentence, TaskState};
-use yew::{Callback, Html, classes, html};
+use run_format::{Action, SavedRun};
+use view_model::TaskState;
 
-use super::Whiteboard;
-use crate::features::caption::why_button;
 use crate::features::deck::{Cursor, OpenDeck};
-use crate::features::playground::setup::mode_switch;
-use crate::features::rules::banner;
-use crate::ui::author_text::{dir, isolated};
 use crate::ui::effect::{Effect, Effects};
-use crate::ui::intent::{
-    ChallengeIntent, DialogAction, FaultAction, Intent, LearnAction, RunAction, WhiteboardIntent,
-};
-use crate::ui::spotlight;
-use crate::ui::widgets::on_action;
 use crate::workspace::Workspace;
 
 /// The task at the playhead, if that is on the whiteboard.
@@ -54,11 +44,24 @@ impl<'a> Challenge<'a> {
         self.workspace.pane().run.simulation.interventions_made()
     }
 
-    /// The fewest moves that are known to win, if the task has a solution.
-    pub(super) fn best(&self) -> Option<usize> {
-        Some(self.task.solution.commands.len())
-            .filter(|best| 0 < *best)
-            .map(|best| best.min(self.moves_made()))
+    /// Whether there is nothing left to win.
+    pub(super) const fn is_over(&self) -> bool {
+        self.is_solved || self.has_rule
+    }
+
+    /// Whether the reader's moves have been played with the rule, to their end.
+    fn is_rescued(&self) -> bool {
+        let simulation = &self.workspace.pane().run.simulation;
+        let is_at_end = simulation.whiteboard().open_move_us().is_none()
+            && self.moves_made() == simulation.interventions().len();
+        self.has_rule && is_at_end && !self.is_solved
+    }
+
+    /// Whether this is the first level before its first move.
+    pub(super) fn is_very_first(&self) -> bool {
+        let first = levels::CHAPTERS[0].levels[0].id;
+        let is_on_first = self.workspace.deck.as_ref().is_some_and(|deck| deck.slide_id() == first);
+        is_on_first && self.moves_made() == 0 && !self.has_rule && self.level().is_some()
     }
 
     /// The id of its slide, if it is a built-in level with the settings of its author.
@@ -67,140 +70,6 @@ impl<'a> Challenge<'a> {
         let own = run_format::normalize::run(&deck.own_runs()?.first);
         let shown = run_format::normalize::run(&self.workspace.pane().run.saved);
         (own.config == shown.config).then(|| deck.slide_id())
-    }
-
-    /// What has happened, as the simulation tells it, if the goal is a violation.
-    fn evidence(&self) -> Option<&'a Sentence> {
-        let board = self.workspace.pane().run.simulation.whiteboard();
-        let mut violated = board.violated().into_iter();
-        board.evidence(
-            violated
-                .find(|name| self.goal.trigger == Trigger::When(Trigger::violation_of(name)))?,
-        )
-    }
-}
-
-impl Whiteboard {
-    pub(crate) fn heading(&self, challenge: &Challenge<'_>, intent: &Callback<Intent>) -> Html {
-        let pane = challenge.workspace.pane();
-        let goal = challenge.task.question.trim_start_matches(Action::TASK_PREFIX);
-        let count = challenge.moves_made();
-        let simulation = &pane.run.simulation;
-        let is_at_end = simulation.whiteboard().open_move_us().is_none()
-            && count == simulation.interventions().len();
-        let is_saved = challenge.has_rule && is_at_end && !challenge.is_solved;
-        let title = if challenge.is_solved {
-            let verdict =
-                format!("✓ Solved in {count} {}. ", if count == 1 { "move" } else { "moves" });
-            html! { <><b>{ verdict }</b>{ isolated(&challenge.goal.caption) }</> }
-        } else if is_saved {
-            let verdict = "With the rule, it goes differently. ";
-            html! { <><b>{ verdict }</b>{ "Go on, if you like." }</> }
-        } else if challenge.has_rule {
-            "The same moves, with the rule.".into()
-        } else {
-            isolated(goal)
-        };
-        let rule = if challenge.has_rule {
-            banner::restored(&self.help.restored_lines)
-        } else if simulation.script().hides_bug() {
-            Html::default()
-        } else {
-            banner::view(pane.run.changed_lines())
-        };
-        html! {
-            <section
-                class={classes!("challenge", (challenge.is_solved || is_saved).then_some("is-won"))}
-            >
-                <h2 id="challenge-goal" dir={dir(goal)}>{ title }</h2>
-                <p id="challenge-news">{ self.news(challenge, intent) }</p>
-                { rule }
-            </section>
-        }
-    }
-
-    /// The second line: who is to hear a move, what was lost, the last move, or how things stand.
-    fn news(&self, challenge: &Challenge<'_>, intent: &Callback<Intent>) -> Html {
-        let pane = challenge.workspace.pane();
-        let told = |sentence: &Sentence| spotlight::sentence(sentence, &pane.data.frame.scene);
-        if let Some(question) = self.question(pane) {
-            return told(&question);
-        }
-        let step = pane.position().step;
-        let Some(last) = self.moves.iter().rfind(|made| made.first_step <= step) else {
-            return isolated(&pane.run.saved.about);
-        };
-        let why = why_button(intent);
-        match challenge.evidence().filter(|_| challenge.is_solved) {
-            Some(evidence) => html! { <>{ told(&evidence.clone().finished()) }{ " " }{ why }</> },
-            None => html! {
-                <>
-                    { told(&last.summary) }
-                    { " " }
-                    <span class="refusals">{ told(&last.detail) }</span>
-                    { " " }
-                    { why }
-                </>
-            },
-        }
-    }
-
-    /// `last` is what stands for the header.
-    pub(crate) fn challenge_bar(
-        &self,
-        challenge: &Challenge<'_>,
-        last: Html,
-        intent: &Callback<Intent>,
-    ) -> Html {
-        let workspace = challenge.workspace;
-        let button = |id: &'static str, label: &'static str, class: &'static str, onclick| {
-            html! {
-                <button type="button" {id} class={classes!("button", class)} {onclick}>
-                    { label }
-                </button>
-            }
-        };
-        let own =
-            |sent| intent.reform(move |_| Intent::Whiteboard(WhiteboardIntent::Challenge(sent)));
-        let is_over = challenge.is_solved || challenge.has_rule || self.help.shows_answer;
-        let (next, class) = if is_over { ("Next challenge", "primary") } else { ("Skip", "quiet") };
-        let with_rule = own(ChallengeIntent::WithRule);
-        let share = on_action(DialogAction::Share, intent);
-        let way_on = workspace.deck.as_ref().and_then(|deck| {
-            match (deck.has_next_slide(), deck.is(CHALLENGES)) {
-                (true, true) => Some((next, on_action(RunAction::NextSlide, intent))),
-                (true, false) => Some(("Next slide", on_action(RunAction::NextSlide, intent))),
-                (false, true) => {
-                    Some(("All challenges", on_action(LearnAction::Challenges, intent)))
-                }
-                (false, false) => None,
-            }
-        });
-        let has_bug = workspace.pane().data.frame.bug.is_some();
-        html! {
-            <footer class="playground-bar is-whiteboard challenge-bar">
-                if challenge.is_solved {
-                    if has_bug {
-                        { button("with-my-moves", "My moves, with the rule", "", with_rule) }
-                    }
-                    { button("share-win", "Share", "wide-only", share) }
-                } else {
-                    if challenge.task.solution.lists("live") {
-                        { mode_switch(workspace.pane(), intent) }
-                    }
-                    { button("do-undo", "Undo", "", on_action(FaultAction::Undo, intent)) }
-                }
-                { button("start-over", "Start over", "", own(ChallengeIntent::StartOver)) }
-                if let Some((label, sent)) = self.help.next_offer(challenge) {
-                    { button("do-hint", label, "", own(sent)) }
-                }
-                <span class="gap" />
-                { last }
-                if let Some((label, onclick)) = way_on {
-                    { button("do-continue", label, class, onclick) }
-                }
-            </footer>
-        }
     }
 }
 

@@ -4,6 +4,7 @@ use view_model::MenuAction;
 use yew::{Callback, Html, classes, html};
 
 use crate::ui::intent::{Action, FaultAction, Intent, action_info};
+use crate::ui::widgets::with_icon;
 
 /// The faults that have keyboard shortcuts, by the verb of their menu action.
 const VERBS: [(&str, Action); 5] = [
@@ -30,6 +31,13 @@ pub(super) fn possible_faults(
 
 fn button(action: Action, entry: &MenuAction, intent: &Callback<Intent>) -> Html {
     let row = action_info(action);
+    let icon = if entry.active {
+        "rotate-ccw"
+    } else if action == Action::Fault(FaultAction::PauseNode) {
+        "circle-pause"
+    } else {
+        "zap"
+    };
     html! {
         <button
             type="button"
@@ -38,7 +46,7 @@ fn button(action: Action, entry: &MenuAction, intent: &Callback<Intent>) -> Html
             title={format!("{} ({})", entry.help, row.keys[0].label())}
             onclick={intent.reform(move |_| Intent::Do(action))}
         >
-            { entry.label.clone() }
+            { with_icon(icon, &entry.label) }
         </button>
     }
 }

@@ -2,7 +2,6 @@
 
 use catalog::challenges::{Advice, Purpose, SearchProgress};
 use playback::OpensAt;
-use view_model::CodeLine;
 use yew::{Callback, Html, html};
 
 use super::Whiteboard;
@@ -26,8 +25,8 @@ pub(super) struct Help {
     pub(super) shows_answer: bool,
     /// Whether the last refresh found it unsolved. A win that came with a link is not the reader's.
     was_unsolved: bool,
-    /// The lines that the bug had changed, once the rule is back.
-    pub(super) restored_lines: Vec<CodeLine>,
+    /// The ids of the levels that the reader has won.
+    pub(super) wins: Vec<String>,
 }
 
 impl Help {
@@ -37,7 +36,7 @@ impl Help {
         challenge: &Challenge<'_>,
     ) -> Option<(&'static str, ChallengeIntent)> {
         let solution = &challenge.task.solution;
-        if challenge.is_solved || challenge.has_rule {
+        if challenge.is_over() {
             None
         } else if !self.is_open && !solution.hints.is_empty() {
             Some(("Hint", ChallengeIntent::Hint))
@@ -56,7 +55,12 @@ impl Help {
 
 impl Whiteboard {
     /// Forgets the help with an earlier challenge, and records a win.
-    pub(crate) fn follow_challenge(&mut self, workspace: &Workspace, store: &impl Store) {
+    pub(crate) fn follow_challenge(
+        &mut self,
+        workspace: &Workspace,
+        store: &impl Store,
+        fx: &mut Effects,
+    ) {
         let Some(challenge) = Challenge::of(workspace) else {
             return self.help.was_unsolved = false;
         };
@@ -66,28 +70,24 @@ impl Whiteboard {
         let is_same_task = (&self.help.subject.0, &self.help.subject.1) == (title, task);
         if !is_same_task || self.help.hints != *hints {
             let subject = (title.clone(), task.clone());
-            self.help = Help { subject, hints: hints.clone(), ..Help::default() };
+            let wins = progress::wins(store);
+            self.help = Help { subject, hints: hints.clone(), wins, ..Help::default() };
             self.search = None;
+            // A challenge begins with a node. An embed leaves the focus to its host.
+            if !workspace.environment.is_embedded() {
+                fx.push(Effect::FocusAfterRender("stage"));
+            }
         }
-        if challenge.is_solved
-            && self.help.was_unsolved
-            && let Some(level) = challenge.level()
-        {
-            progress::record_win(store, level);
+        if challenge.is_solved && self.help.was_unsolved {
+            if let Some(level) = challenge.level() {
+                progress::record_win(store, level, challenge.moves_made());
+                self.help.wins = progress::wins(store);
+            }
+            // The dock has no buttons any more.
+            fx.push(Effect::FocusAfterRender("do-continue"));
         }
         self.help.was_unsolved = !challenge.is_solved
             && challenge.moves_made() == pane.run.simulation.interventions().len();
-        if let Some(bug) = pane
-            .bug_at_issue()
-            .filter(|_| challenge.has_rule && self.help.restored_lines.is_empty())
-        {
-            let lines = pane.run.simulation.rules().into_iter().flat_map(|rule| rule.lines);
-            for line in lines.filter(|line| line.changed_by.contains(&bug.name)) {
-                if self.help.restored_lines.iter().all(|earlier| earlier.code != line.code) {
-                    self.help.restored_lines.push(line);
-                }
-            }
-        }
     }
 
     pub(super) fn handle_challenge(
@@ -155,7 +155,7 @@ impl Whiteboard {
         let send =
             |sent| intent.reform(move |_| Intent::Whiteboard(WhiteboardIntent::Challenge(sent)));
         let solution = &challenge.task.solution;
-        let is_over = challenge.is_solved || challenge.has_rule;
+        let is_over = challenge.is_over();
         let board = challenge.workspace.pane().run.simulation.whiteboard();
         let on_the_way = board.violated().pop().filter(|_| !is_over);
         let shows_answer =
@@ -185,7 +185,7 @@ impl Whiteboard {
                 }
                 if !title.is_empty() {
                     <section id="help">
-                        <h2>{ title }</h2>
+                        <h3>{ title }</h3>
                         if !challenge.has_rule {
                             <button
                                 type="button"
@@ -263,7 +263,7 @@ mod tests {
             page.session.seek(playback::Seek::NextStop, fx);
             page.session.finish_seek(fx);
             page.refresh(fx);
-            board.follow_challenge(&page, &MemoryStore::default());
+            board.follow_challenge(&page, &MemoryStore::default(), fx);
             assert_eq!((board.help.hints_shown, board.help.is_open), (0, false));
 
             for _ in hints {

@@ -1,7 +1,6 @@
-//! The row below the picture: the moves of the selected node, and then the choices of one move.
+//! The dock of the whiteboard: the moves of the selected node, and then the choices of one move.
 
-use system_api::whiteboard::NodeId;
-use system_api::whiteboard::Offer;
+use system_api::whiteboard::{NodeId, Offer};
 use yew::{Callback, Event, FocusEvent, Html, InputEvent, SubmitEvent, classes, html};
 
 use super::challenge::Challenge;
@@ -10,8 +9,8 @@ use super::{Draft, SEND, Whiteboard};
 use crate::features::faults::{REQUEST_FIELD, SELECTION_BUTTONS};
 use crate::pane::Pane;
 use crate::ports::events;
-use crate::ui::intent::{FaultIntent, Intent, PageAction, WhiteboardIntent};
-use crate::ui::widgets::on_action;
+use crate::ui::intent::{FaultAction, FaultIntent, Intent, PageAction, WhiteboardIntent};
+use crate::ui::widgets::{on_action, with_icon};
 use crate::workspace::Workspace;
 
 /// A longer list of hearers is only counted.
@@ -21,25 +20,26 @@ impl Whiteboard {
     pub(crate) fn row(&self, workspace: &Workspace, intent: &Callback<Intent>) -> Html {
         let pane = workspace.pane();
         let is_solved = Challenge::of(workspace).is_some_and(|challenge| challenge.is_solved);
-        let send = intent.reform(Intent::Whiteboard);
+        let class = classes!(
+            "move-row",
+            self.draft.is_some().then_some("has-draft"),
+            self.drawing.is_some().then_some("is-drawing"),
+        );
         html! {
-            <div class={classes!("move-row", self.draft.is_some().then_some("has-draft"))}>
+            <div {class}>
                 <div
                     id={SELECTION_BUTTONS}
-                    class="move-choices"
+                    class="dock"
                     role="group"
                     tabindex="-1"
                     aria-label="Make a move"
                 >
                     if let Some(draft) = &self.draft {
-                        { draft.view(pane, &send) }
+                        { draft.view(pane, &intent.reform(Intent::Whiteboard)) }
                     } else if !is_solved {
                         { self.offer_buttons(pane, intent) }
+                        { self.late_button() }
                     }
-                </div>
-                <div class="move-lists">
-                    if !is_solved { { self.late_button() } }
-                    { Self::moves_button() }
                 </div>
                 { self.late_list(pane, intent) }
                 if workspace.playground().is_some() { { self.author_form(pane, intent) } }
@@ -48,12 +48,14 @@ impl Whiteboard {
     }
 
     fn offer_buttons(&self, pane: &Pane, intent: &Callback<Intent>) -> Html {
+        let drawn = self.drawing.as_ref().and_then(|drawing| drawing.draft());
         let button = |Offer { label, .. }: &Offer| {
+            let is_drawn = drawn.is_some_and(|draft| draft.offer.label == *label);
             let chosen = Intent::Whiteboard(WhiteboardIntent::Choose(label.clone()));
             html! {
                 <button
                     type="button"
-                    class="button move"
+                    class={classes!("button", "quiet", "move", is_drawn.then_some("is-drawn"))}
                     onclick={intent.reform(move |_| chosen.clone())}
                 >
                     { label.clone() }
@@ -61,19 +63,24 @@ impl Whiteboard {
             }
         };
         let node = pane.selected_actor().and_then(|id| pane.data.frame.scene.actor(id));
+        let hint = if pane.run.system.system.spec().whiteboard.is_timed {
+            "Drag from a client to the service, or select a node."
+        } else {
+            "Drag from a node through those that hear it, or select one."
+        };
         html! {
             <>
                 if let Some(node) = node {
                     <b class="move-node">{ node.shown_name().to_owned() }</b>
+                } else {
+                    <p class="move-hint">{ hint }</p>
                 }
                 { for self.offers.iter().map(button) }
                 if let Some(node) = node {
                     { faults(NodeId(node.id), pane, intent) }
                     if self.offers.is_empty() && !pane.run.simulation.script().offers("restart") {
-                        <p class="move-hint">{ "has no move now. Select another node." }</p>
+                        <p class="move-hint">{ "has no move now." }</p>
                     }
-                } else {
-                    <p class="move-hint">{ "Select a node to make a move." }</p>
                 }
             </>
         }
@@ -106,11 +113,22 @@ fn faults(node: NodeId, pane: &Pane, intent: &Callback<Intent>) -> Html {
                 <button
                     type="button"
                     id="move-power-off"
-                    class="button"
+                    class="button quiet"
                     title="Stops it, and loses what is not on its disk yet"
                     onclick={intent.reform(move |_| power_off.clone())}
                 >
                     { "Power loss" }
+                </button>
+            }
+            // A drag from a node is a move here, so it cannot take the node across a partition.
+            if pane.data.layout.partition.is_divided() && script.offers("partition") {
+                <button
+                    type="button"
+                    id="move-across"
+                    class="button quiet"
+                    onclick={on_action(FaultAction::MoveNode, intent)}
+                >
+                    { "Change side" }
                 </button>
             }
             // A challenge that lists its moves has no others.
@@ -118,10 +136,11 @@ fn faults(node: NodeId, pane: &Pane, intent: &Callback<Intent>) -> Html {
                 <button
                     type="button"
                     id="do-menu"
-                    class="button quiet"
+                    class="button quiet is-bare"
+                    title="All faults"
                     onclick={on_action(PageAction::Menu, intent)}
                 >
-                    { "More…" }
+                    { with_icon("ellipsis", "More") }
                 </button>
             }
         </>
@@ -150,19 +169,20 @@ impl Draft {
                 if let Some(entries) = self.offer.entries { { self.entry_limit(entries, send) } }
                 <div class="move-hearers" role="group" aria-label="Who hears it">
                     { for self.offer.audience.iter().map(hearer) }
-                    <button
-                        type="button"
-                        id="move-all"
-                        class="button quiet"
-                        data-repeats=""
-                        onclick={send.reform(|_| WhiteboardIntent::ToggleAll)}
-                    >
-                        { if self.is_for_all() { "Nobody" } else { "All" } }
-                    </button>
                 </div>
                 <button type="submit" id={SEND} class="button primary">
                     { self.send_label(pane) }
                 </button>
+                if !self.is_wait() {
+                    <button
+                        type="button"
+                        id="move-nobody"
+                        class="button quiet"
+                        onclick={send.reform(|_| WhiteboardIntent::SendToNobody)}
+                    >
+                        { "To nobody" }
+                    </button>
+                }
                 <button
                     type="button"
                     id="move-cancel"
@@ -182,7 +202,7 @@ impl Draft {
                     </div>
                 }
                 if let Some(error) = self.error.clone() {
-                    <p class="move-error" role="alert">{ error }</p>
+                    <p class="dock-error" role="alert">{ error }</p>
                 }
             </form>
         }

@@ -5,7 +5,7 @@ use view_model::Selection;
 
 use super::*;
 use crate::test_support::workspace;
-use crate::ui::intent::{PlaybackAction, PlaygroundIntent, RunAction};
+use crate::ui::intent::{PlaybackAction, PlaygroundIntent, RunAction, Visit};
 
 struct Page {
     workspace: Workspace,
@@ -57,6 +57,15 @@ impl Page {
         clicked.iter().for_each(|id| self.click(Some(Selection::Actor(*id))));
     }
 
+    /// Draws from a node, or from an entry of its log, through these nodes, and lets go.
+    fn stroke(&mut self, from: &str, entry: Option<u64>, through: &[&str]) {
+        let actors = &self.workspace.pane().data.frame.scene.actors;
+        let id = |name: &str| actors.iter().find(|actor| actor.name == name).unwrap().id;
+        let visits = through.iter().map(|name| Visit::Node(id(name))).collect();
+        self.press(WhiteboardIntent::Draw(Stroke { from: id(from), entry, visits }));
+        self.press(WhiteboardIntent::LetGo);
+    }
+
     fn commands(&self) -> Vec<String> {
         self.workspace
             .pane()
@@ -79,6 +88,78 @@ fn click_on_a_hearer_takes_its_tick_and_a_miss_keeps_the_draft() {
     page.compose(4, "Write", &[]);
     page.press(WhiteboardIntent::Send);
     assert_eq!(page.commands(), ["timeout s5 heard by s3 s4", "c1 put x 7 to s5 heard by all"]);
+}
+
+#[test]
+fn stroke_makes_the_usual_move_of_its_node() {
+    let cases: [(&str, &[(&str, &str)]); 5] = [
+        (
+            "raft",
+            &[("s5 s3 s4", "timeout s5 heard by s3 s4"), ("c1 s5", "to leader heard by nobody")],
+        ),
+        (
+            "paxos",
+            &[
+                ("p1 a1 a2", "to p1 heard by a1 a2"),
+                ("p1 a1", "send p1 heard by a1"),
+                // a1 has had the Accept, so only a new ballot reaches both.
+                ("p1 a2 a1", "heard by a1 a2"),
+            ],
+        ),
+        ("pbft", &[("s1 s2 s3 s4", "heard by all"), ("s2 s3", "send all prepare heard by s2 s3")]),
+        (
+            "zookeeper",
+            &[("c1 s2", "c1 elect /election heard by all"), ("c1 s1", "send c1 heard by all")],
+        ),
+        (
+            "redis",
+            &[
+                ("c1 s1", "c1 try-acquire heard by all"),
+                ("c1 db1", "c1 write heard by all"),
+                ("c1 s1", "c1 release heard by all"),
+            ],
+        ),
+    ];
+    for (system, strokes) in cases {
+        let mut page = Page::open(system);
+        for (count, (stroke, ending)) in strokes.iter().enumerate() {
+            let names: Vec<&str> = stroke.split(' ').collect();
+            page.stroke(names[0], None, &names[1..]);
+            let commands = page.commands();
+            assert!(commands.len() == count + 1, "{system}, {stroke}: {commands:?}");
+            assert!(commands[count].ends_with(ending), "{system}, {stroke}: {commands:?}");
+        }
+    }
+}
+
+#[test]
+fn stroke_without_a_hearer_only_selects() {
+    let mut page = Page::open("raft");
+    page.stroke("s2", None, &[]);
+    page.stroke("s3", None, &["s1", "s3"]);
+    assert_eq!(page.commands(), [""; 0]);
+    assert_eq!(page.workspace.pane().selected_actor(), Some(2));
+}
+
+#[test]
+fn stroke_sets_the_hearers_of_the_chosen_move() {
+    let mut page = Page::open("raft");
+    page.compose(0, "Run for leader", &[]);
+    page.press(WhiteboardIntent::HoldDisks);
+    page.stroke("s1", None, &["s2"]);
+    assert_eq!(page.commands(), ["timeout s1 heard by s2 before fsync"]);
+}
+
+#[test]
+fn dragged_entry_sends_the_log_of_a_leader_up_to_it() {
+    let mut page = Page::open("raft");
+    page.stroke("s1", None, &["s2", "s3"]);
+    page.stroke("s1", None, &["s2"]);
+    page.stroke("s1", None, &["s2"]);
+    page.stroke("s2", Some(1), &["s3"]);
+    page.stroke("s1", Some(1), &["s3"]);
+    page.stroke("s1", Some(2), &["s3"]);
+    assert_eq!(page.commands()[3..], ["send s1 up to 1 heard by s3", "send s1 heard by s3"]);
 }
 
 #[test]
@@ -151,18 +232,18 @@ fn only_an_own_win_is_recorded() {
     let mut page = workspace("#deck=challenges&slide=second-vote");
     let fx = &mut Effects::default();
     for command in ["timeout s1 heard by s2", "timeout s3 heard by s2"] {
-        board.follow_challenge(&page, &store);
+        board.follow_challenge(&page, &store, fx);
         assert_eq!(wins(&store), [""; 0]);
         page.session.inject(command, fx);
         page.session.finish_move(fx);
     }
-    board.follow_challenge(&page, &store);
+    board.follow_challenge(&page, &store, fx);
     assert_eq!(wins(&store), ["second-vote"]);
 
     let link = page.linker().short_link(&page.bookmark(OpensAt::Playhead), SpeakerNotes::Omitted);
     let (mut shared, store) = (workspace(&link.unwrap().url), MemoryStore::default());
     shared.session.finish_seek(fx);
-    Whiteboard::default().follow_challenge(&shared, &store);
+    Whiteboard::default().follow_challenge(&shared, &store, fx);
     assert!(challenge::Challenge::of(&shared).unwrap().is_solved);
     assert_eq!(wins(&store), [""; 0]);
 }

@@ -9,8 +9,6 @@ pub(crate) enum WhiteboardIntent {
     Choose(String),
     /// Ticks a hearer, or takes its tick away.
     Toggle(ActorId),
-    /// Ticks all hearers, or none if all are ticked.
-    ToggleAll,
     HoldReplies,
     HoldDisks,
     /// The value of a request, as it is typed.
@@ -19,11 +17,39 @@ pub(crate) enum WhiteboardIntent {
     UpTo(Option<u64>),
     /// Makes the move.
     Send,
+    /// Makes it without any hearers.
+    SendToNobody,
     Cancel,
+    /// Shows the move that a stroke would make so far.
+    Draw(Stroke),
+    /// Ends the stroke, and makes that move.
+    LetGo,
+    /// Ends it without a move.
+    DropStroke,
     /// Goes to the state after this many steps, at which a move has ended.
     GoTo(u64),
     Challenge(ChallengeIntent),
     Author(AuthorIntent),
+    Story(super::StoryIntent),
+}
+
+/// A drag from a node, or from an entry of its log.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Stroke {
+    pub(crate) from: ActorId,
+    /// The index of that entry.
+    pub(crate) entry: Option<u64>,
+    /// What it has gone through since, in order.
+    pub(crate) visits: Vec<Visit>,
+}
+
+/// Something that a stroke goes through.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Visit {
+    /// A node, or its log.
+    Node(ActorId),
+    /// The area of a tree, which stands for its service.
+    Tree,
 }
 
 /// An input of a reader who is solving a challenge.
