@@ -1,32 +1,34 @@
-//! `synod draw`: draws the cluster or its tree at one time, or a time range as a sequence diagram
-//! or a strip.
+//! `synod draw`: draws the cluster or its tree at one time, a time range as a sequence diagram or
+//! a strip, or the moves of a whiteboard as a story.
 
 use std::ffi::OsString;
 use std::path::Path;
 
 use clap::ValueEnum;
 use playback::{Seek, Simulation, StopReason};
+use publish::story::{self, Endings};
 use render::layout;
 use render::svg::{self, Theme};
 use run_format::SavedRun;
+use run_format::deck::Story;
 use scene::Panel;
 use sequence_diagram::{Export, Filter, Format};
 use strip::{Density, Strip};
 use system_api::ThumbnailView;
 
 use crate::base::{Failure, STEPS};
-use crate::input::source::Source;
+use crate::input::source::{Drawable, Source};
 use crate::input::values;
 use crate::output;
 
-/// Draw the cluster at a given time, a sequence diagram, or the strip
+/// Draw the cluster at a given time, a sequence diagram, the strip, or a story
 ///
 /// Draws as the page does, into a self-contained file.
 #[derive(clap::Args)]
 pub(crate) struct Options {
     #[command(flatten)]
     source: Source,
-    /// What to draw [default: the tree of a run about keys or znodes, else the cluster]
+    /// What to draw [default: the story of a card, the tree of a run about keys or znodes, else the cluster]
     #[arg(long, value_enum, ignore_case = true)]
     view: Option<View>,
     /// The moment, or the end of a sequence diagram or strip, such as 583ms [default: the shared moment, else the end of the run]
@@ -44,7 +46,7 @@ pub(crate) struct Options {
     /// light, dark or projector, which is three times as large [default: light]
     #[arg(long, value_parser = read_theme)]
     theme: Option<Theme>,
-    /// Layout size, from 240x180 to 4000x3000. A strip takes only the width, and a sequence diagram at least the width that it needs [default: 960x600, or 640x400 for projector]
+    /// Layout size, from 240x180 to 4000x3000. A strip takes only the width, and a sequence diagram at least the width that it needs [default: 960x600, or 640x400 for projector; a story takes the size that it needs]
     #[arg(long, value_name = "WIDTHxHEIGHT", value_parser = read_size)]
     size: Option<(u16, u16)>,
     /// Include the table of logs, ballots or certificates
@@ -58,6 +60,7 @@ enum View {
     Tree,
     Sequence,
     Strip,
+    Story,
 }
 
 fn read_theme(name: &str) -> Result<Theme, &'static str> {
@@ -91,7 +94,7 @@ pub(crate) fn draw(options: &Options) -> Result<(), Failure> {
         Some(View::Sequence) => options.logs.then_some("--logs needs --view cluster"),
         _ if options.format != Format::Svg => Some("This --format needs --view sequence"),
         Some(View::Strip) => options.logs.then_some("--logs needs --view cluster"),
-        None | Some(View::Cluster | View::Tree) => {
+        None | Some(View::Cluster | View::Tree | View::Story) => {
             options.from_us.map(|_| "--from needs --view sequence or --view strip")
         }
     };
@@ -113,9 +116,44 @@ pub(crate) fn draw(options: &Options) -> Result<(), Failure> {
             other.display()
         )));
     }
-    let saved = options.source.open()?;
-    let image = render(&saved, options).map_err(Failure::Input)?;
-    output::write(out_path, &image)
+    let image = match options.source.open_drawable()? {
+        Drawable::Story { title, story } => render_story(&title, &story, options),
+        Drawable::Run(saved) if options.view == Some(View::Story) => {
+            suggest_story(*saved).and_then(|(title, story)| render_story(&title, &story, options))
+        }
+        Drawable::Run(saved) => render(&saved, options),
+    };
+    output::write(out_path, &image.map_err(Failure::Input)?)
+}
+
+/// The title and the panels with which the page begins.
+fn suggest_story(saved: SavedRun) -> Result<(String, Story), String> {
+    let endings = Endings::of_runs(&[saved])?;
+    let told = endings.tell(&endings.suggestion());
+    if told.is_empty() {
+        return Err(
+            "This run has no moves. Make some on the whiteboard, or remove --view".to_owned()
+        );
+    }
+    Ok((endings.title(), endings.story(&told)))
+}
+
+fn render_story(title: &str, story: &Story, options: &Options) -> Result<String, String> {
+    if options.view.is_some_and(|view| view != View::Story) {
+        return Err("This is a story, and has no other view. Remove --view".to_owned());
+    }
+    if options.at_us.is_some() || options.logs {
+        return Err(
+            "A story shows the tables after its own moves. Remove --at and --logs".to_owned()
+        );
+    }
+    let theme = options.theme.unwrap_or(Theme::LIGHT);
+    match options.size {
+        Some((width, height)) => {
+            Ok(story::figure(story)?.paint_within((width.into(), height.into()), &theme))
+        }
+        None => story::export(title, story, &theme),
+    }
 }
 
 fn render(saved: &SavedRun, options: &Options) -> Result<String, String> {

@@ -7,7 +7,7 @@ use std::path::Path;
 use catalog::audience::{self, RunPair, SpeakerNotes};
 use catalog::decks::{self, Place, Runs, SlideRun};
 use catalog::links::{Form, Link, LinkContent, LinkedDeck, Links};
-use run_format::deck::Deck;
+use run_format::deck::{Deck, Story};
 use run_format::link::Fit;
 use run_format::{FileError, SavedRun, file, is_link, link, normalize};
 use system_api::Config;
@@ -47,6 +47,21 @@ enum Part<'a> {
     Slide(&'a str),
 }
 
+impl Part<'_> {
+    fn place(self, linked: &LinkedDeck) -> Place {
+        match self {
+            Self::Slide(slide) => Place::of_slide(slide),
+            Self::Whole | Self::LinkedSlide | Self::LinkedStop => linked.place.clone(),
+        }
+    }
+}
+
+/// What `synod draw` takes.
+pub(crate) enum Drawable {
+    Run(Box<SavedRun>),
+    Story { title: String, story: Story },
+}
+
 impl Source {
     /// The same source, for a command to which the link of a slide means its run.
     pub(crate) fn for_one_run(self) -> Self {
@@ -62,6 +77,26 @@ impl Source {
             Some(main) => self.node.run(main, base),
             None => Ok(base.inspect(warn_without_code).expect("a run is required without --node")),
         }
+    }
+
+    /// Like [`Self::open`], for a command that also takes the story of a card.
+    pub(crate) fn open_drawable(&self) -> Result<Drawable, Failure> {
+        let (Some(name), None) = (&self.run, self.node.main_file()) else {
+            return Ok(Drawable::Run(Box::new(self.open()?)));
+        };
+        let part = self.part(Part::LinkedStop)?;
+        let (text, prefix) = load(name)?;
+        let link = Link::parse_file(&text);
+        if let LinkContent::Deck(linked) = &link.content
+            && let Ok(deck) = linked.checked()
+            && let Some(slide) = decks::story_slide(&deck, &part.place(linked))
+            && let Some(story) = slide.story()
+        {
+            return Ok(Drawable::Story { title: decks::title(slide), story: story.clone() });
+        }
+        let run = open_parsed(&link, part, &prefix)?.0.into_first_run();
+        warn_without_code(&run);
+        Ok(Drawable::Run(Box::new(run)))
     }
 
     /// Like [`open_any`].
@@ -315,10 +350,7 @@ fn runs_of_slide(
     linked: &LinkedDeck,
     part: Part<'_>,
 ) -> Result<(SavedRun, Option<SavedRun>), String> {
-    let place = match part {
-        Part::Slide(slide) => Place::of_slide(slide),
-        Part::Whole | Part::LinkedSlide | Part::LinkedStop => linked.place.clone(),
-    };
+    let place = part.place(linked);
     let deck = linked.checked()?;
     if place.slide().is_none() {
         let advice = "Enter the link of a slide, or its id as --slide. `synod run` checks a deck";

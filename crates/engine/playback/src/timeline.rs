@@ -103,6 +103,11 @@ impl Timeline {
         }
     }
 
+    /// The other branches in their saved form, each with its number.
+    pub fn save_branches(&self) -> Vec<(u32, SavedRun)> {
+        self.branches.saved(&self.saved)
+    }
+
     /// The run in its saved form, with all interventions.
     pub fn save(&self, opens_at: OpensAt) -> SavedRun {
         let is_at_playhead = opens_at == OpensAt::Playhead;

@@ -11,7 +11,7 @@ use std::cell::Cell;
 
 use catalog::decks::{self, Runs, slider::SliderRuns};
 use maud::{Html, html};
-use run_format::deck::{Card, ConceptFigure, Content, Deck, ShownCode, Slide};
+use run_format::deck::{Card, ConceptFigure, Content, Deck, ShownCode, Slide, Story};
 use view_model::Pseudocode;
 
 use self::prose::Prose;
@@ -105,6 +105,9 @@ impl Writer<'_> {
     /// The picture of a card, with a link to the section that it is from.
     fn still(&self, still: Option<Still<'_>>, deck: &Deck) -> Html {
         let Some(mut still) = still else { return html! {} };
+        if let Some(story) = deck.slides[still.source].story() {
+            return self.story(story);
+        }
         let [wide, narrow] =
             [WIDE, NARROW].map(|room| still.draw((room.width, COVER_HEIGHT), room.theme));
         html! {
@@ -112,6 +115,20 @@ impl Writer<'_> {
                 div.wide { (self.inline(&wide)) }
                 div.narrow { (self.inline(&narrow)) }
                 figcaption { (section_link(&deck.slides[still.source], &deck.ids()[still.source])) }
+            }
+        }
+    }
+
+    /// A story takes the height that it needs, and has no section to link to.
+    fn story(&self, story: &Story) -> Html {
+        let Ok(figure) = crate::story::figure(story) else { return html! {} };
+        // It is a little wider than its room, and so scaled down to the size of the text.
+        let [wide, narrow] = [WIDE, NARROW]
+            .map(|room| figure.paint("", figure.columns_within(1.2 * room.width), room.theme));
+        html! {
+            figure.cover {
+                div.wide { (self.inline(&wide)) }
+                div.narrow { (self.inline(&narrow)) }
             }
         }
     }

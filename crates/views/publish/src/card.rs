@@ -24,7 +24,13 @@ pub fn direction(card: &Card) -> Direction {
 
 /// What the audience would miss of each card of a deck, as sentences that name their slides.
 pub fn warnings(deck: &Deck) -> Vec<String> {
-    warnings_given(deck, &missing_pictures(deck))
+    let mut warnings = warnings_given(deck, &missing_pictures(deck));
+    for (slide, number) in deck.slides.iter().zip(1..) {
+        if let Some(Err(error)) = slide.story().map(crate::story::figure) {
+            warnings.push(format!("Slide {number}: {error}"));
+        }
+    }
+    warnings
 }
 
 /// For each slide, why it lacks the picture that it asks for. This plays their runs.
@@ -32,7 +38,7 @@ pub fn missing_pictures(deck: &Deck) -> Vec<Option<Missing>> {
     (0..deck.slides.len()).map(|index| Still::chosen(deck, index).err()).collect()
 }
 
-/// The [`warnings`], given the [`missing_pictures`].
+/// The [`warnings`] that need no run to be played, given the [`missing_pictures`].
 pub fn warnings_given(deck: &Deck, missing: &[Option<Missing>]) -> Vec<String> {
     let mut warnings = Vec::new();
     for ((slide, missing), number) in deck.slides.iter().zip(missing).zip(1..) {
@@ -61,6 +67,9 @@ fn problems(card: &Card, missing: Option<Missing>) -> Vec<String> {
             // A run that cannot be played says so on its own slide.
             Some(Missing::Run) | None => {}
         }
+    }
+    if card.story.is_some() && Layout::of(card, Companion::Picture).picture.is_none() {
+        problems.push("The text leaves no room for the story. Shorten it".to_owned());
     }
     if Layout::of(card, Companion::Nothing).overflows {
         problems.push("The card does not fit the screen. Shorten it, or split it".to_owned());

@@ -9,6 +9,7 @@
 //! - [`first_picture`] writes what a link shows while the program is still downloading.
 //! - [`site`] lists the files of the whole course, and those of one exported deck.
 //! - [`slides`] lays a deck out in 16:9, for a PPTX file and for a PDF.
+//! - [`story`] draws the moves of a whiteboard, for its strip and for the figure of a card.
 //! - The page lays them out for the handout and the speaker window.
 //!
 //! ```
@@ -29,6 +30,7 @@ pub mod player;
 mod rules;
 pub mod site;
 pub mod slides;
+pub mod story;
 pub mod web_links;
 
 pub use label::{run_label, violation_heading};

@@ -1,7 +1,7 @@
 //! The futures that edits have replaced: abandoned branches, and undone interventions.
 
 use protocol::Micros;
-use run_format::Suspension;
+use run_format::{SavedRun, Suspension};
 use system_api::Cluster;
 use verify::{ParsedIntervention, Script};
 
@@ -63,6 +63,18 @@ impl Branches {
     pub(super) fn take(&mut self, number: u32) -> Option<Branch> {
         let index = self.abandoned.iter().position(|(it, _)| *it == number)?;
         Some(self.abandoned.remove(index).1)
+    }
+
+    /// Each branch with its number, as this run with the interventions of that branch.
+    pub(super) fn saved(&self, run: &SavedRun) -> Vec<(u32, SavedRun)> {
+        let save = |branch: &Branch| SavedRun {
+            interventions: branch.interventions.iter().map(|made| made.saved.clone()).collect(),
+            suspension: branch.suspension.clone(),
+            digests: Vec::new(),
+            position: None,
+            ..run.clone()
+        };
+        self.abandoned.iter().map(|(number, branch)| (*number, save(branch))).collect()
     }
 
     pub(super) fn list(&self) -> Vec<view_model::Branch> {

@@ -1,4 +1,5 @@
-//! The still picture of a card: a stop that it has chosen, or the automatic cover of its deck.
+//! The still picture of a card: a stop that it has chosen, its story, or the automatic cover of its
+//! deck.
 
 use catalog::decks;
 use render::measure::{self, Face};
@@ -29,13 +30,18 @@ pub enum Missing {
     Run,
 }
 
+/// Draws a story within a size. Behind a pointer, that code is only in the part of the page that
+/// makes one.
+type DrawStory = Box<dyn Fn((f64, f64), &Theme) -> String>;
+
 /// A picture that is ready to be drawn.
 pub struct Still<'a> {
     /// The index of the slide that it is from.
     pub source: usize,
     slide: &'a Slide,
-    /// The runs at the chosen stop. `None` for an automatic cover.
+    /// The runs at the chosen stop. `None` for a story and for an automatic cover.
     player: Option<SlidePlayer>,
+    story: Option<DrawStory>,
     /// The alternative text.
     pub description: String,
 }
@@ -54,7 +60,16 @@ impl<'a> Still<'a> {
         }
         let stop = player.go_to_stop(slide.start_us, picture.stop).ok_or(Missing::Stop)?;
         let description = if stop.is_empty() { decks::title(slide) } else { stop };
-        Ok(Some(Self { source, slide, player: Some(player), description }))
+        Ok(Some(Self { source, slide, player: Some(player), story: None, description }))
+    }
+
+    /// The story of the slide with this index, if it has one that plays.
+    pub fn of_story(deck: &'a Deck, index: usize) -> Option<Self> {
+        let slide = &deck.slides[index];
+        let figure = crate::story::figure(slide.story()?).ok()?;
+        let description = figure.description();
+        let draw: DrawStory = Box::new(move |size, theme| figure.paint_within(size, theme));
+        Some(Self { source: index, slide, player: None, story: Some(draw), description })
     }
 
     /// The picture of a card: the one that it has chosen, or for an opening card the cover.
@@ -62,12 +77,12 @@ impl<'a> Still<'a> {
         if index == 0 && decks::cover_of_card(deck).is_some() {
             return Self::automatic(deck);
         }
-        Self::chosen(deck, index).ok()?
+        Self::of_story(deck, index).or_else(|| Self::chosen(deck, index).ok()?)
     }
 
     /// The picture that stands for a deck: that of its opening card, or else the automatic cover.
     pub fn of_deck(deck: &'a Deck) -> Option<Self> {
-        let chosen = deck.slides.first().and_then(|_| Self::chosen(deck, 0).ok()?);
+        let chosen = deck.slides.first().and_then(|_| Self::of_card(deck, 0));
         chosen.or_else(|| Self::automatic(deck))
     }
 
@@ -76,16 +91,23 @@ impl<'a> Still<'a> {
         let source = deck.slides.iter().position(|other| std::ptr::eq(other, slide))?;
         // The title of the run might give its outcome away.
         let description = "A cluster from a later slide".to_owned();
-        Some(Self { source, slide, player: None, description })
+        Some(Self { source, slide, player: None, story: None, description })
     }
 
     /// Whether it is chosen or automatic.
     pub const fn companion(&self) -> Companion {
-        if self.player.is_some() { Companion::Picture } else { Companion::Cover }
+        if self.player.is_some() || self.story.is_some() {
+            Companion::Picture
+        } else {
+            Companion::Cover
+        }
     }
 
     /// An SVG document of this size.
     pub fn draw(&mut self, size: (f64, f64), theme: &'static Theme) -> String {
+        if let Some(draw) = &self.story {
+            return draw(size, theme);
+        }
         let Some(player) = &mut self.player else {
             let cover = SlidePlayer::cover(self.slide, size, theme);
             return cover.unwrap_or_else(|| svg::document(size, theme, &self.description, ""));

@@ -137,7 +137,8 @@ impl MovePanel {
         for index in 0..self.tree.len() {
             self.draw_branch(index, measures, &mut pieces);
         }
-        pieces
+        // The page styles and animates the parts of its large picture, but not these.
+        pieces.into_iter().map(|piece| Piece { part: "in-panel", ..piece }).collect()
     }
 
     fn draw_row(&self, row: &Row, y: f64, measures: &Measures, pieces: &mut Vec<Piece>) {

@@ -114,6 +114,11 @@ impl MovePanel {
         self.filled_cells().eq(other.filled_cells()) && self.tree == other.tree
     }
 
+    /// Whether its table has anything in it.
+    pub fn has_cells(&self) -> bool {
+        self.filled_cells().next().is_some()
+    }
+
     /// Whether a node has stopped, or another one leads, since this earlier panel.
     pub fn has_turned_since(&self, earlier: &Self) -> bool {
         self.rows.iter().any(|Row { actor, .. }| {
