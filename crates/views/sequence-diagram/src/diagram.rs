@@ -30,12 +30,23 @@ pub struct Diagram {
     pub marks: Vec<Mark>,
     /// The steps themselves.
     pub steps: Vec<Rc<StepRecord>>,
+    /// On a whiteboard, the moves that have begun. The diagram then has a column for each.
+    pub moves: Vec<MoveColumn>,
     /// The reads and writes of the whole run. Only the overlay that shows them needs them.
     pub operations: Rc<Operations>,
     /// The same diagram, continued to the last stop of the script. Only a figure needs it.
     pub(crate) story: Option<Rc<Self>>,
     in_flight: BTreeMap<String, usize>,
     open: BTreeMap<Track, usize>,
+}
+
+/// A move on the whiteboard.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MoveColumn {
+    /// What it has done, in a few words.
+    pub heading: String,
+    /// The time of its first step, in microseconds.
+    pub from_us: u64,
 }
 
 /// The line of a node.
@@ -202,13 +213,35 @@ impl Diagram {
         diagram
     }
 
-    /// Reads what this overlay needs beyond the steps. Returns whether that has changed.
+    /// Reads the moves, or what this overlay needs beyond the steps. Returns whether that has changed.
     pub fn prepare(&mut self, overlay: &Overlay, simulation: &mut Simulation) -> bool {
         let before = Rc::clone(&self.operations);
+        let moves =
+            if *overlay == Overlay::Plain { self.read_moves(simulation) } else { Vec::new() };
+        let has_other_moves = moves != self.moves;
+        self.moves = moves;
         if *overlay == Overlay::Operations {
             self.operations = simulation.operations();
         }
-        !Rc::ptr_eq(&before, &self.operations)
+        has_other_moves || !Rc::ptr_eq(&before, &self.operations)
+    }
+
+    /// The moves that begin in its steps, if the user has made any. A script has its own figure.
+    fn read_moves(&self, simulation: &Simulation) -> Vec<MoveColumn> {
+        let board = simulation.whiteboard();
+        if !simulation.is_on_whiteboard() || board.moves().is_empty() {
+            return Vec::new();
+        }
+        let column = |made: playback::ListedMove| {
+            let from_us = self.step(made.first_step)?.at_us;
+            Some(MoveColumn { heading: made.summary.to_string(), from_us })
+        };
+        board.moves().into_iter().filter_map(column).collect()
+    }
+
+    /// The index of the move in whose column a time is.
+    pub fn move_at(&self, at_us: u64) -> Option<usize> {
+        self.moves.partition_point(|column| column.from_us <= at_us).checked_sub(1)
     }
 
     /// Looks ahead through the script, so that a figure is laid out for its whole story.
@@ -474,6 +507,7 @@ impl Arrow {
     /// The message and its outcome in a sentence.
     pub fn text(&self, diagram: &Diagram) -> String {
         let outcome = match self.end.map(|end| end.loss) {
+            None if !diagram.moves.is_empty() => "late",
             None => "in flight",
             Some(None) => "delivered",
             Some(Some(loss)) => loss_text(loss),

@@ -6,6 +6,7 @@ mod arrow_labels;
 mod arrows;
 mod causality;
 mod marks;
+mod moves;
 mod operations;
 mod phases;
 mod spans;
@@ -31,6 +32,7 @@ use scene::{ActorId, Order, Point, Rect, Spotlight, clamp};
 use sim::{Fault, fault_syntax};
 use view_model::{ActionStatus, Frame};
 
+use self::moves::Columns;
 use crate::axis::{Axis, Scale, ratio};
 use crate::diagram::{Diagram, MarkShape, SpanKind};
 use crate::drawing::{Drawing, Item, Pen, Target};
@@ -152,7 +154,7 @@ impl View {
 
     /// Zooms out until the whole diagram is visible, as far as its labels allow.
     pub fn zoom_to_fit(&mut self, diagram: &Diagram) {
-        if self.is_spaced() {
+        if self.is_spaced() || !diagram.moves.is_empty() {
             return;
         }
         let needed = self.axis(diagram).length() * self.unit_floor(diagram);
@@ -261,7 +263,9 @@ fn left(diagram: &Diagram, view: &View) -> f64 {
 pub(crate) fn natural_size(diagram: &Diagram, view: &View) -> (f64, f64) {
     let lanes = diagram.lanes.iter().filter(|it| view.filter.has_lane(Some(it.node)));
     let height = lanes.map(|_| 72.0).sum::<f64>() + TOP + BOTTOM;
-    let length = if view.is_spaced() {
+    let length = if !diagram.moves.is_empty() {
+        Columns::new(diagram, view).axis.length()
+    } else if view.is_spaced() {
         Spacing::new(&Figure::new(diagram, view), view).length()
     } else {
         view.axis(diagram).length() * unit_min(diagram)
@@ -294,6 +298,9 @@ struct Painter<'a> {
 
 /// Lays the diagram out.
 pub fn draw(diagram: &Diagram, view: &View, theme: &Theme) -> Drawing {
+    if !diagram.moves.is_empty() {
+        return draw_moves(diagram, view, theme);
+    }
     let has_figure = view.level == Level::Figure && view.overlay != Overlay::Operations;
     let mut figure = has_figure.then(|| Figure::new(diagram, view));
     let growth = figure.as_ref().map_or(1.0, |figure| growth(figure, diagram, view));
@@ -303,6 +310,27 @@ pub fn draw(diagram: &Diagram, view: &View, theme: &Theme) -> Drawing {
     let spaced = figure.as_mut().filter(|_| view.is_spaced());
     let spacing = spaced.map(|figure| fit(figure, diagram, &reduced, room));
     let mut drawing = paint(diagram, figure.as_ref(), spacing.as_ref(), &reduced, theme);
+    drawing.enlarge(growth);
+    Drawing { size: view.size, ..drawing }
+}
+
+/// A whiteboard has one layout, which an audience gets in larger type if the height allows it.
+fn draw_moves(diagram: &Diagram, view: &View, theme: &Theme) -> Drawing {
+    let needed = moves::HEADINGS + to_f64(lanes(diagram, view).len()) * ROOMY_PITCH;
+    let growth = match view.level {
+        Level::Figure => clamp(view.size.1 / needed, 1.0, GROWTH_MAX),
+        Level::Detailed => 1.0,
+    };
+    let reduced = View {
+        size: (view.size.0 / growth, view.size.1 / growth),
+        pan: view.pan / growth,
+        level: Level::Detailed,
+        scale: Scale::Compressed,
+        // The states that last reach the end of the axis.
+        now_us: u64::MAX,
+        ..view.clone()
+    };
+    let mut drawing = paint(diagram, None, None, &reduced, theme);
     drawing.enlarge(growth);
     Drawing { size: view.size, ..drawing }
 }
@@ -329,10 +357,25 @@ fn paint(
 ) -> Drawing {
     let left = left(diagram, view);
     let is_staggered = figure.is_some_and(|figure| Density::Staggered <= figure.density);
-    let top = if is_staggered { TOP + states::LINE } else { TOP };
-    let (full_width, full_height) = (view.size.0 - left - RIGHT, view.size.1 - top - BOTTOM);
+    let has_columns = !diagram.moves.is_empty();
+    let (top, bottom) = if has_columns {
+        (moves::HEADINGS, 4.0)
+    } else if is_staggered {
+        (TOP + states::LINE, BOTTOM)
+    } else {
+        (TOP, BOTTOM)
+    };
+    let (full_width, full_height) = (view.size.0 - left - RIGHT, view.size.1 - top - bottom);
     let area = Rect::new(left, top, full_width.max(1.0), full_height.max(1.0));
+    let mut edges = Vec::new();
     let (axis, unit, front) = match (spacing, figure) {
+        _ if has_columns => {
+            let columns = Columns::new(diagram, view);
+            edges = columns.edges;
+            let unit = clamp(area.width / columns.axis.length(), 1.0, GROWTH_MAX) * view.zoom;
+            let front = columns.axis.length() * unit;
+            (columns.axis, unit, front)
+        }
         (Some(spacing), Some(figure)) => {
             spaced_axis(spacing, figure.density, diagram, view, area.width)
         }
@@ -357,10 +400,11 @@ fn paint(
     };
     match figure {
         Some(figure) => painter.figure(figure),
+        None if has_columns => painter.moves(&edges),
         None if view.overlay == Overlay::Operations => painter.operations(),
         None => painter.messages(),
     }
-    if view.level == Level::Detailed {
+    if view.level == Level::Detailed && !has_columns {
         painter.playhead();
     }
     painter.drawing.items.append(&mut painter.labels);
@@ -587,7 +631,8 @@ impl Painter<'_> {
                 self.diagram.name(node),
             );
         }
-        if self.view.level == Level::Detailed || self.view.scale == Scale::Linear {
+        let has_times = self.view.level == Level::Detailed || self.view.scale == Scale::Linear;
+        if has_times && self.diagram.moves.is_empty() {
             self.time_axis();
         }
     }

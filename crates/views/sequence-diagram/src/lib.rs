@@ -2,7 +2,8 @@
 //!
 //! A [`Diagram`] has lanes, arrows, spans and marks in simulated time. [`draw()`] lays it out as a
 //! [`Drawing`], which the page paints on a canvas and [`svg`] writes as a document. The [`Level`]
-//! decides whether it is laid out for a debugger, or as the figure of a textbook.
+//! decides whether it is laid out for a debugger, or as the figure of a textbook. On a whiteboard it
+//! has a column for each move at both levels, and no times.
 //!
 //! Invariant: no protocol is named here.
 
@@ -17,7 +18,7 @@ mod filter;
 
 pub use axis::Scale;
 pub use causality::{Causality, Cut};
-pub use diagram::{Arrow, Diagram, End, Hold, Lane, Mark, MarkShape, Span, SpanKind};
+pub use diagram::{Arrow, Diagram, End, Hold, Lane, Mark, MarkShape, MoveColumn, Span, SpanKind};
 pub use draw::{Level, View, draw, scripted_overlay};
 pub use drawing::{Drawing, Hit, Item, Pen, Target, svg};
 pub use export::{Export, Format};

@@ -15,6 +15,12 @@ impl Painter<'_> {
         for (index, mark) in self.diagram.marks.iter().enumerate() {
             let (x, target) = (self.x(mark.at_us), Target::Mark(index));
             let is_shown = mark.node.is_none() || self.view.overlay != Overlay::Operations;
+            // On a whiteboard a fault is a move, and the heading of its column names it.
+            let is_move = matches!(mark.shape, MarkShape::Fault | MarkShape::Healed);
+            let has_column = self.diagram.move_at(mark.at_us).is_some();
+            if !self.diagram.moves.is_empty() && (is_move || !has_column) {
+                continue;
+            }
             if !is_shown || !self.is_visible(x, x) || !self.view.filter.has_lane(mark.node) {
                 continue;
             }
@@ -35,7 +41,8 @@ impl Painter<'_> {
         for (mark, ends, pen) in verticals {
             self.name_vertical(mark, ends, pen);
         }
-        if 34.0 < self.pitch() {
+        // On a whiteboard the user fires the timers, and the headings say what for.
+        if 34.0 < self.pitch() && self.diagram.moves.is_empty() {
             self.name_timers(&timeouts);
         }
     }
