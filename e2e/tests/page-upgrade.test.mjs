@@ -324,7 +324,7 @@ test("the whiteboard that e56ef81f9 stored at an earlier move has all its moves"
   const { earlierMove } = RELEASE_E56EF81F9;
   const page = await openReleased({ ...earlierMove, hash: "" });
   assert.equal(await api(page).digest(), earlierMove.digest);
-  await eventually.equal(() => page.locator(".moves li").count(), earlierMove.moves);
+  await eventually.equal(() => page.locator(".made-move").count(), earlierMove.moves);
   await page.done();
 });
 

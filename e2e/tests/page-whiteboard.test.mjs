@@ -12,7 +12,7 @@ before(async () => {
 after(() => synod.stop());
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
-const moves = (page) => page.locator(".moves li").allTextContents();
+const moves = (page) => page.locator(".made-move button").evaluateAll((buttons) => buttons.map((button) => button.title));
 
 /** Lets a server run for leader, by keyboard, without these hearers. */
 async function elect(page, server, unticked) {

@@ -13,6 +13,12 @@ impl<T> ByAddress<T> {
     }
 }
 
+impl<T> From<Rc<T>> for ByAddress<T> {
+    fn from(shared: Rc<T>) -> Self {
+        Self(shared)
+    }
+}
+
 impl<T> Clone for ByAddress<T> {
     fn clone(&self) -> Self {
         Self(Rc::clone(&self.0))

@@ -195,3 +195,23 @@ fn run_warns_of_a_missing_picture() {
     let report: serde_json::Value = serde_json::from_str(&output.stdout).unwrap();
     assert_eq!(report["warnings"][0]["kind"], "card");
 }
+
+#[test]
+fn draws_a_story_and_its_moves() {
+    let run = "system = 'raft'\nconfig = { servers = 3 }\naction = [\
+        { at = '0s', do = 'timeout s1 heard by s2' }, { when = 'immediately', do = 'crash s1' }]";
+    let suggested = synod(&["draw", "-", "--view", "story"], run).assert_status(0).stdout;
+    assert!(
+        suggested.contains("(a) s1 wins term 1, heard only by s2. (b) s1 crashes"),
+        "{suggested}"
+    );
+
+    let deck = |number: u8| {
+        format!(
+            "deck = 2\n[[slide]]\npanels = [{{ move = {number}, text = 'Gone' }}]\n[[slide.runs]]\n{run}"
+        )
+    };
+    assert!(synod(&["draw", "-"], &deck(2)).stdout.contains("<title>(a) Gone</title>"));
+    synod(&["draw", "-"], &deck(3)).assert_error("shows move 3, but its run has only 2");
+    synod(&["draw", "-", "--view", "sequence"], &deck(2)).assert_error("Remove --view");
+}

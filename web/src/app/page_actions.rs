@@ -37,7 +37,10 @@ impl App {
                 browser.screen.expect_window();
                 presenter.open_speaker_window(browser.remote(), fx);
             }
-            PageAction::Print => presenter.print(workspace, fx),
+            PageAction::Print => {
+                let story = self.open_story();
+                self.presenter.print(&mut self.workspace, story, fx);
+            }
         }
     }
 

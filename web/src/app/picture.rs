@@ -27,18 +27,11 @@ use crate::workspace::{Workspace, consent};
 /// With this many nodes, half of a phone's screen is too small for a cluster above a strip.
 const CROWDED_NODES_MIN: usize = 7;
 
-/// What the mode of the page adds to the picture of a single run.
-pub(super) struct Additions {
-    /// It lies over the stage.
-    pub(super) overlay: Html,
-    /// It stands beside the pane.
-    pub(super) side: Html,
-}
-
+/// `overlay` lies over the stage of a single run.
 pub(super) fn view(
     workspace: &Workspace,
     dialog: Option<&Dialog>,
-    Additions { overlay, side }: &Additions,
+    overlay: &Html,
     callbacks: &Callbacks,
 ) -> Html {
     // A long press opens the context menu under the finger. Lifting it must not click an item.
@@ -63,7 +56,6 @@ pub(super) fn view(
             <>{ for runs.in_order().iter().map(|it| pane(it, overlay, workspace, callbacks)) }</>
             if runs.comparison.is_some() { { explanation(workspace, callbacks) } }
             if let Some(part) = rules { { (part.rules)(workspace, callbacks) } }
-            { side.clone() }
         </div>
     }
 }

@@ -52,6 +52,7 @@ impl App {
                     { self.main() }
                     { self.learn() }
                     if workspace.shows_player() { { (player_part::loaded().footer)(self) } }
+                    { self.story() }
                     if workspace.view.shows_drawer() && workspace.learn.is_none() {
                         { (controls::loaded().drawer)(self) }
                     }
@@ -104,11 +105,8 @@ impl App {
         let overlay =
             if is_playground { (controls::loaded().shown_cut)(self) } else { Html::default() };
         let whiteboard = self.whiteboard_part();
-        let additions = picture::Additions {
-            overlay: html! {
-                <>{ overlay }{ whiteboard.map_or_default(|part| (part.overlay)(self)) }</>
-            },
-            side: whiteboard.map_or_default(|part| (part.side)(self)),
+        let overlay = html! {
+            <>{ overlay }{ whiteboard.map_or_default(|part| (part.overlay)(self)) }</>
         };
         let dialog = self.dialogs.open.as_ref();
         let has_strip = workspace.strips.main.is_some() && !is_playground && whiteboard.is_none();
@@ -125,7 +123,7 @@ impl App {
                     { (player_part::loaded().caption)(self) }
                 }
                 { view(editor) }
-                { picture::view(workspace, dialog, &additions, &self.callbacks) }
+                { picture::view(workspace, dialog, &overlay, &self.callbacks) }
                 { view(listing) }
                 if let Some(part) = whiteboard { { (part.row)(self) } }
                 if shows_slider { { (controls::loaded().slider)(self) } }

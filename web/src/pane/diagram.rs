@@ -369,7 +369,11 @@ impl DiagramState {
             } else {
                 span.node.map_or("", |node| diagram.name(node))
             };
-            let label = format!("{name} at {}", seconds(span.from_us));
+            let label = if diagram.moves.is_empty() {
+                format!("{name} at {}", seconds(span.from_us))
+            } else {
+                name.to_owned()
+            };
             let is_on = self.request == Some(span.step);
             add("Only one request", &label, DiagramOption::Request(span.step), is_on);
         }
@@ -390,7 +394,11 @@ impl DiagramState {
         events.reverse();
         events.order_by_key(|(at_us, _)| *at_us);
         let latest = events[events.len().saturating_sub(EVENTS_MAX)..].iter();
-        latest.map(|(at_us, it)| format!("{}: {}", seconds(*at_us), self.describe(*it))).collect()
+        let when = |at_us| match self.diagram.move_at(at_us) {
+            Some(index) => self.diagram.moves[index].heading.clone(),
+            None => seconds(at_us),
+        };
+        latest.map(|(at_us, it)| format!("{}: {}", when(*at_us), self.describe(*it))).collect()
     }
 
     fn recent_operations(&self) -> Vec<String> {

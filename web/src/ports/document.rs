@@ -211,6 +211,18 @@ pub(crate) fn focus_by_arrow_key(event: &KeyboardEvent, buttons: &str) {
     focus_next(buttons, direction);
 }
 
+/// Scrolls a row so that the element `id` is in its middle, unless that is well in view.
+pub(crate) fn scroll_sideways_to(row_id: &str, id: &str) {
+    let [row, element] = [row_id, id].map(|id| page().get_element_by_id(id));
+    let (Some(row), Some(element)) = (row, element) else { return };
+    let (viewport, target) = (bounds::in_window(&row), bounds::in_window(&element));
+    if target.x < viewport.x || target.right() > viewport.right() {
+        let distance = (target.centre().x - viewport.centre().x) / bounds::zoom(&row);
+        let left = round_to_u64(f64::from(row.scroll_left()) + distance);
+        row.set_scroll_left(i32::try_from(left).unwrap_or(i32::MAX));
+    }
+}
+
 /// Scrolls the container until the element `id` is visible.
 pub(crate) fn scroll_into_view(container_id: &str, id: &str) {
     let [container, element] = [container_id, id].map(|id| page().get_element_by_id(id));

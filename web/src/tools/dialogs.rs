@@ -26,6 +26,7 @@ mod share;
 mod slide_grid;
 mod slide_search;
 mod stop_form;
+mod story;
 pub(super) mod thumbnail;
 mod version;
 

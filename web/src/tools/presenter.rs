@@ -5,7 +5,7 @@ pub(crate) mod preview;
 mod speaker;
 
 use publish::player::Picture;
-use run_format::deck::{Deck, Slide};
+use run_format::deck::{Card, Content, Deck, Slide};
 use yew::Html;
 
 pub(crate) use self::speaker::Remote;
@@ -56,15 +56,26 @@ impl Presenter {
         self.is_blank = true;
     }
 
-    pub(crate) fn print(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
-        self.prepare_handout(workspace, fx);
+    pub(crate) fn print(
+        &mut self,
+        workspace: &mut Workspace,
+        story: Option<Card>,
+        fx: &mut Effects,
+    ) {
+        self.prepare_handout(workspace, story, fx);
         self.is_print_pending = true;
     }
 
-    /// Lays out the handout of the open deck or run. A run without stops has none.
-    pub(crate) fn prepare_handout(&mut self, workspace: &mut Workspace, fx: &mut Effects) {
+    /// Lays out the handout of the story on screen, or else of the open deck or run. A run without
+    /// stops has none.
+    pub(crate) fn prepare_handout(
+        &mut self,
+        workspace: &mut Workspace,
+        story: Option<Card>,
+        fx: &mut Effects,
+    ) {
         workspace.session.pause(fx);
-        let has_handout = workspace.deck.is_some() || workspace.stops().exist();
+        let has_handout = story.is_some() || workspace.deck.is_some() || workspace.stops().exist();
         if !has_handout || self.handout.is_some() {
             return;
         }
@@ -73,7 +84,10 @@ impl Presenter {
             fx.push(Effect::LoadTools);
             return fx.notify("The handout had not loaded yet. Print again to get it");
         };
-        if let Some(open) = &workspace.deck {
+        if let Some(card) = story {
+            let deck = Deck { slides: vec![Content::Card(card).into()], ..Deck::default() };
+            self.handout = Some((drawing.handout)(&deck));
+        } else if let Some(open) = &workspace.deck {
             self.handout = Some((drawing.handout)(&open.deck));
         } else {
             let deck = Deck { slides: vec![workspace.current_slide()], ..Deck::default() };

@@ -33,7 +33,7 @@ impl Workspace {
                 self.session.finish_seek(fx);
             }
             self.session.inject("whiteboard", fx);
-            // The list of moves takes the room of a second view.
+            // The strip of moves takes the room of a second view.
             if self.arrangement() == Arrangement::Both {
                 self.arrange(Arrangement::Cluster);
             }

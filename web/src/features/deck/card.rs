@@ -1,6 +1,7 @@
 //! The title card of a deck, which replaces the caption and the picture.
 
 pub(crate) mod picture;
+mod story;
 
 use publish::card::{Companion, Layout, Still, direction};
 use run_format::deck::{Card, Content, Deck};
@@ -23,6 +24,7 @@ pub(crate) fn printed(deck: &Deck, index: usize) -> Option<Html> {
             { table(card) }
             { card.figure.map(figure::printed) }
             { picture::printed(deck, index) }
+            { card.story.as_ref().map(story::printed) }
         </>
     })
 }
@@ -121,6 +123,10 @@ pub(crate) fn CardView(props: &CardViewProps) -> Html {
 /// The layout of a card, and its chosen picture if there is room for that.
 fn arrange(deck: &Deck, index: usize, behind: Companion) -> Option<(Layout, Option<Html>)> {
     let Content::Card(card) = &deck.slides[index].content else { return None };
+    if let Some((story, part)) = card.story.as_ref().zip(story::entries()) {
+        let layout = Layout::of(card, Companion::Picture);
+        return Some((layout, layout.picture.map(|room| (part.on_screen)(story, room))));
+    }
     let Ok(Some(mut still)) = Still::chosen(deck, index) else {
         return Some((Layout::of(card, behind), None));
     };

@@ -317,7 +317,7 @@ impl Form<'_> {
                         &slide.conclusion,
                     ) }
                     if let Content::Card(card) = &slide.content {
-                        { self.figure_field(index, card) }
+                        if card.story.is_none() { { self.figure_field(index, card) } }
                     } else {
                         { self.view_field(index, slide) }
                         { self.slider_fields(index, slide) }

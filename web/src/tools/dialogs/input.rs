@@ -241,6 +241,9 @@ impl Dialogs {
                 let title = self.export_title(workspace);
                 export::strip(workspace, format, &title, theme, fx);
             }
+            ToolIntent::ExportStory(card, target) => {
+                self.export_story(*card, target, workspace, theme, fx)
+            }
             ToolIntent::Rename(entries) => match workspace.rename(&entries, fx) {
                 Ok(()) => {
                     fx.push(Effect::Notify(None));
@@ -304,7 +307,7 @@ fn open_whiteboard(system: &str, workspace: &mut Workspace, fx: &mut Effects) {
     let opened = start.and_then(|run| workspace.enter_playground(run, fx));
     if fx.report(opened).is_some() {
         workspace.session.pause(fx);
-        // The list of moves takes the room of a second view.
+        // The strip of moves takes the room of a second view.
         if workspace.arrangement() == Arrangement::Both {
             workspace.arrange(Arrangement::Cluster);
         }

@@ -68,6 +68,8 @@ pub(crate) enum Field {
     View(usize),
     Id(usize),
     Figure(usize),
+    /// The sentences of a story, one on each line.
+    Panels(usize),
     Rows(usize),
     /// The id of the slide that the picture of a card is from.
     Picture(usize),
@@ -112,6 +114,7 @@ impl Field {
             | Self::Id(slide)
             | Self::Figure(slide)
             | Self::Rows(slide)
+            | Self::Panels(slide)
             | Self::Picture(slide)
             | Self::PictureStop(slide)
             | Self::SliderSetting(slide)

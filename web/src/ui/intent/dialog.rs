@@ -79,6 +79,8 @@ pub(crate) enum ToolAction {
 pub(crate) enum ToolIntent {
     SaveDiagram(DiagramFile),
     SaveStrip(Image),
+    /// Takes the story of the whiteboard, which this card has, somewhere else.
+    ExportStory(Box<run_format::deck::Card>, super::StoryExport),
     /// Replaces the display names by these, each with the id of its node.
     Rename(Vec<(String, String)>),
     /// Starts the playground again from these rows of a given state, or without one.

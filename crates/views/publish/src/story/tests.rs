@@ -1,8 +1,9 @@
 //! A story follows the branches of its run, suggests the panels of the paper, and survives its link.
 
 use catalog::playground;
-use playback::{RunEdit, Seek, Simulation};
+use playback::{OpensAt, RunEdit, Seek, Simulation};
 use run_format::deck::{self, Card, Content, Deck};
+use sequence_diagram::{Hit, Item, Target, View, draw, figure_at_playhead};
 
 use super::*;
 
@@ -99,6 +100,21 @@ fn link_draws_the_figure_on_screen() {
         assert_eq!(figure(read.slides[0].story().unwrap()), Ok(endings.figure(&told)));
         assert!(told.len() > 1);
     }
+}
+
+#[test]
+fn diagram_has_a_column_for_each_move_and_no_web_of_late_messages() {
+    let mut simulation = Board::figure_8().simulation;
+    let saved = simulation.save(OpensAt::Start);
+    let scene = simulation.scene(scene::Window::default());
+    let (diagram, view) = figure_at_playhead(&mut simulation, &saved, &scene);
+    assert_eq!(diagram.moves.len(), 14);
+    let drawing = draw(&diagram, &View { size: (2_400.0, 400.0), ..view }, &Theme::LIGHT);
+    let is_late = |hit: &&Hit| matches!(hit.target, Target::Arrow(index) if diagram.arrows[index].end.is_none());
+    let stubs: Vec<&Hit> = drawing.hits.iter().filter(is_late).collect();
+    assert!(stubs.len() > 10 && stubs.iter().all(|stub| stub.ends.0.distance(stub.ends.1) < 30.0));
+    let is_time = |item: &Item| matches!(item, Item::Text { text, .. } if text.ends_with("ms"));
+    assert!(!drawing.items.iter().any(is_time));
 }
 
 #[test]

@@ -6,7 +6,7 @@ use render::svg::Theme;
 use run_format::deck::{Content, Deck};
 use yew::{Html, classes, html};
 
-use super::figure;
+use super::{figure, story};
 use crate::ports::files::image_url;
 
 /// The size of a picture in a preview and on paper.
@@ -30,7 +30,7 @@ pub(super) fn printed(deck: &Deck, index: usize) -> Html {
     html! { <img class="printed-picture" src={url} alt={still.description} /> }
 }
 
-/// The figure, table or chosen picture of a card, if it has one, in the colours of the page.
+/// The figure, table, story or chosen picture of a card, if it has one, in the colours of the page.
 pub(crate) fn thumbnail(deck: &Deck, index: usize) -> Option<Html> {
     let Content::Card(card) = &deck.slides[index].content else { return None };
     if let Some(figure) = card.figure {
@@ -39,7 +39,7 @@ pub(crate) fn thumbnail(deck: &Deck, index: usize) -> Option<Html> {
     if !card.rows.is_empty() {
         return Some(in_both_themes(None, &mut |theme| table::sketch(card, theme)));
     }
-    let mut still = Still::chosen(deck, index).ok()??;
+    let mut still = still(deck, index)?;
     Some(in_both_themes(None, &mut |theme| still.draw(SMALL, theme)))
 }
 
@@ -52,11 +52,18 @@ pub(crate) fn document(deck: &Deck, index: usize) -> Option<String> {
     if !card.rows.is_empty() {
         return Some(table::sketch(card, &PRINT_THEME));
     }
-    Some(Still::chosen(deck, index).ok()??.draw(SMALL, &PRINT_THEME))
+    Some(still(deck, index)?.draw(SMALL, &PRINT_THEME))
+}
+
+fn still(deck: &Deck, index: usize) -> Option<Still<'_>> {
+    if deck.slides[index].story().is_some() {
+        return (story::entries()?.still)(deck, index);
+    }
+    Still::chosen(deck, index).ok()?
 }
 
 /// An image cannot read the page's colours, so the style sheet shows one of two.
-fn in_both_themes(
+pub(super) fn in_both_themes(
     class: Option<&'static str>,
     draw: &mut dyn FnMut(&'static Theme) -> String,
 ) -> Html {

@@ -14,8 +14,13 @@ use crate::ui::widgets::never_empty;
 const COVER: &str = "*";
 
 impl Form<'_> {
-    /// A card has only one of a figure, a table and a picture, so each hides the fields of the others.
+    /// A card has only one of a figure, a table, a picture and a story, so each hides the others.
     pub(super) fn card_fields(&self, index: usize, card: &Card) -> Html {
+        if let Some(story) = &card.story {
+            let texts: Vec<&str> = story.panels.iter().map(|panel| &*panel.text).collect();
+            let label = "Sentences of the story, one line for each panel";
+            return self.text_area("slide-panels", label, Field::Panels(index), texts.join("\n"));
+        }
         html! {
             <>
                 if card.figure.is_none() && card.picture.is_none() {
@@ -125,7 +130,7 @@ pub(super) fn CardWarnings(CardWarningsProps { deck }: &CardWarningsProps) -> Ht
     }
 }
 
-/// Sets the table or the picture of a card. Any other edit is left to `other`, and the pictures
+/// Sets the table, the story or the picture of a card. Any other edit is left to `other`, and the pictures
 /// follow the ids that it changes.
 pub(super) fn set_text(
     deck: &mut Deck,
@@ -133,7 +138,11 @@ pub(super) fn set_text(
     text: String,
     other: impl FnOnce(&mut Deck, Field, String) -> Result<(), String>,
 ) -> Result<(), String> {
-    let (Field::Rows(index) | Field::Picture(index) | Field::PictureStop(index)) = field else {
+    let (Field::Rows(index)
+    | Field::Panels(index)
+    | Field::Picture(index)
+    | Field::PictureStop(index)) = field
+    else {
         return deck.keeping_pictures(|deck| other(deck, field, text));
     };
     let chosen = if field == Field::Picture(index) { first_stop(deck, &text) } else { None };
@@ -143,6 +152,11 @@ pub(super) fn set_text(
     };
     if field == Field::Rows(index) {
         card.rows = parse_rows(&text);
+    } else if field == Field::Panels(index) {
+        let mut lines = text.lines();
+        for panel in card.story.iter_mut().flat_map(|story| &mut story.panels) {
+            lines.next().unwrap_or_default().clone_into(&mut panel.text);
+        }
     } else if field == Field::Picture(index) {
         card.picture = chosen;
         card.omits_cover = index == 0 && text.is_empty();
