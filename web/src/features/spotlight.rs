@@ -5,6 +5,7 @@ use playback::spotlight::{Cue, of_subjects, subjects};
 use render::layout::Layout;
 use run_format::Arrangement;
 use scene::{Scene, Spotlight, Subject};
+use view_model::Sentence;
 
 use super::view_state::ViewState;
 use super::why::{Tested, WhyContent};
@@ -35,7 +36,7 @@ pub(crate) fn refresh(session: &mut Session, view: &ViewState) {
             Some(_) => Spotlight::default(),
             None => match catalog::challenges::harm(&pane.run.simulation) {
                 // The move that wins a challenge goes on after the step that does the harm.
-                Some(harm) => of_subjects(subjects(harm, scene), scene),
+                Some(harm) => harmed(harm, scene),
                 None => pane.run.simulation.captions().spotlight(cue.as_ref(), scene),
             },
         };
@@ -44,6 +45,22 @@ pub(crate) fn refresh(session: &mut Session, view: &ViewState) {
         spotlight.subjects.retain(|it| is_drawn(it, scene, &pane.data.layout, arrangement));
         pane.set_spotlight(spotlight);
     }
+}
+
+/// The spotlight on what the win of a challenge has broken. No node recedes, because each has had a part.
+fn harmed(harm: &Sentence, scene: &Scene) -> Spotlight {
+    let mut named = subjects(harm, scene);
+    // A lost write is named by its text. Its entry is where the log of the new leader has ended.
+    if !named.iter().any(|subject| matches!(subject, Subject::Entry(_)))
+        && let Some(own) = scene.log_rows().find(|row| named.contains(&Subject::Actor(row.actor)))
+    {
+        let cells = scene.log_rows().flat_map(|row| &row.cells);
+        let lost = cells.filter(|cell| cell.index > own.length);
+        named.extend(lost.map(|cell| Subject::Entry(cell.name.clone())));
+    }
+    let mut spotlight = of_subjects(named, scene);
+    spotlight.context.extend(scene.actors.iter().map(|actor| Subject::Actor(actor.id)));
+    spotlight
 }
 
 /// Whether the current view draws a subject. If it draws none, nothing must recede.

@@ -78,12 +78,11 @@ impl Pen {
     }
 }
 
-/// Only the body counts. A hand that passes a node comes close to it, and crosses its label.
+/// Only the body counts, and the card of a node that has one. A hand that passes a node comes close to
+/// it, and crosses its label.
 fn touches(node: &Placement, from: Point, to: Point) -> bool {
-    if node.is_framed {
-        return node.frame.crosses(from, to);
-    }
-    from.lerp(to, nearest(from, to, node.centre)).distance(node.centre) <= node.radius
+    let distance = from.lerp(to, nearest(from, to, node.centre)).distance(node.centre);
+    distance <= node.radius || node.is_framed && node.label.bounds.crosses(from, to)
 }
 
 /// The place on a line that is nearest to a point, from 0 to 1.

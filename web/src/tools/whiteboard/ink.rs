@@ -23,10 +23,6 @@ pub(super) fn translation(at: Point) -> String {
     format!("translate({} {})", number(at.x), number(at.y))
 }
 
-fn body(node: &Placement) -> Rect {
-    if node.is_framed { node.frame } else { node.bounds() }
-}
-
 /// The way from one node to another, between their bodies.
 pub(super) struct Line(Vec<Point>);
 
@@ -42,11 +38,7 @@ impl Line {
             }
         };
         let is_clear = |node: &Placement, at: Point| {
-            if node.is_framed {
-                node.frame.distance(at) > GAP
-            } else {
-                node.centre.distance(at) > shapes::outer_radius(node.radius) + GAP
-            }
+            node.centre.distance(at) > shapes::outer_radius(node.radius) + GAP
         };
         let points = (0..=PIECES).map(point).filter(|at| is_clear(from, *at) && is_clear(to, *at));
         let points: Vec<Point> = points.collect();
@@ -99,9 +91,8 @@ pub(super) fn arrows(from: NodeSet, to: NodeSet, class: &'static str, layout: &L
 }
 
 pub(super) fn ring(node: &Placement, class: &'static str) -> Html {
-    let area = body(node).inflated(1.0);
-    let corner = if node.is_framed { 12.0 } else { area.width / 2.0 };
-    html! { <path class={classes!("ring", class)} d={shapes::box_path(area, corner)} /> }
+    let area = node.bounds().inflated(1.0);
+    html! { <path class={classes!("ring", class)} d={shapes::box_path(area, area.width)} /> }
 }
 
 /// What a badge says of its node.
@@ -118,10 +109,11 @@ pub(super) fn badge(node: &Placement, badge: Badge) -> Html {
     let (class, sign) = match badge {
         Badge::Open => ("is-open", ""),
         Badge::Heard => ("is-heard", "M-4.5 0 l3 3 l6 -6"),
-        Badge::Refused => ("is-refused", "M-3.5 -3.5 l7 7 m0 -7 l-7 7"),
+        // A cross would be the sign of a crash.
+        Badge::Refused => ("is-refused", "M-4.5 0 h9"),
     };
-    let area = body(node);
-    let inset = if node.is_framed { 0.0 } else { area.width * 0.14 };
+    let area = node.bounds();
+    let inset = area.width * 0.14;
     let place = translation(Point::new(area.right() - inset, area.y + inset));
     html! {
         <g class={classes!("hearer", class)} transform={place}>
@@ -131,16 +123,40 @@ pub(super) fn badge(node: &Placement, badge: Badge) -> Html {
     }
 }
 
-/// A few words on a plate, which stays within the stage.
-pub(super) fn words(text: &str, at: Point, class: &'static str, layout: &Layout) -> Html {
-    let half = measure::width(text, Face::Role) / 2.0 + 7.0;
-    let stage = layout.stage();
-    let centre = Point::new(at.x.min(stage.right() - half).max(half), at.y.max(10.0));
-    let plate = shapes::box_path(Rect::around(Point::default(), Point::new(half, 10.0)), 10.0);
+/// The area of a plate with this text.
+fn plate_area(text: &str, centre: Point) -> Rect {
+    Rect::around(centre, Point::new(measure::width(text, Face::Role) / 2.0 + 8.0, 10.0))
+}
+
+/// A few words on a plate.
+pub(super) fn words(text: &str, centre: Point, class: &'static str) -> Html {
     html! {
         <g class={classes!("plate", class)} transform={translation(centre)}>
-            <path d={plate} />
+            <path d={shapes::box_path(plate_area(text, Point::default()), 10.0)} />
             <text y="4.5">{ text.to_owned() }</text>
         </g>
     }
+}
+
+/// The same next to a node, where it covers the least.
+pub(super) fn note(text: &str, node: &Placement, class: &'static str, layout: &Layout) -> Html {
+    let label = node.label.bounds;
+    let half_width = plate_area(text, node.centre).width / 2.0;
+    let (down, across) = (node.radius + 8.0, node.radius + half_width);
+    let places = [
+        node.centre.offset(0.0, down),
+        Point::new(label.centre().x, label.bottom() + 11.0),
+        node.centre.offset(0.0, -down - 8.0),
+        node.centre.offset(across, 0.0),
+        node.centre.offset(-across, 0.0),
+    ];
+    let conflicts = |centre: &Point| {
+        let area = plate_area(text, *centre);
+        let covers = |other: &&Placement| {
+            let covers_label = !other.label.lines.is_empty() && other.label.bounds.overlaps(&area);
+            covers_label || other.id != node.id && other.bounds().overlaps(&area)
+        };
+        (!layout.stage().encloses(&area), layout.placements.iter().filter(covers).count())
+    };
+    words(text, places.into_iter().min_by_key(conflicts).unwrap_or(node.centre), class)
 }

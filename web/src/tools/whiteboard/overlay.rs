@@ -103,7 +103,7 @@ fn quorums_around_cards(pane: &Pane) -> Html {
     for (depth, (set, outline)) in pane.data.frame.scene.sets.iter().zip(&layout.sets).enumerate() {
         let members = set.members.iter().filter_map(|id| layout.placement(*id));
         for card in members.filter(|node| node.is_framed) {
-            let area = card.frame.inflated(3.0 * to_f64(depth));
+            let area = card.bounds().union(&card.label.bounds).inflated(3.0 * to_f64(depth + 1));
             frames.push(html! {
                 <path
                     class={classes!("quorum-frame", tone_class(outline.tone))}
@@ -134,7 +134,7 @@ fn demonstration(layout: &Layout) -> Html {
             <g class="outcome">
                 { line.arrow("is-heard") }
                 { ink::badge(to, Badge::Heard) }
-                { ink::words("Drag", bend.offset(0.0, 10.0), "is-heard", layout) }
+                { ink::words("Drag", bend.offset(0.0, 10.0), "is-heard") }
                 <g transform={ink::translation(end)}>
                     <path class="hand" d={HAND} transform="scale(1.6) translate(-8 -3)" />
                 </g>
