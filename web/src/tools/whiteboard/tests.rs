@@ -93,10 +93,7 @@ fn click_on_a_hearer_takes_its_tick_and_a_miss_keeps_the_draft() {
 #[test]
 fn stroke_makes_the_usual_move_of_its_node() {
     let cases: [(&str, &[(&str, &str)]); 5] = [
-        (
-            "raft",
-            &[("s5 s3 s4", "timeout s5 heard by s3 s4"), ("c1 s5", "to leader heard by nobody")],
-        ),
+        ("raft", &[("s5 s3 s4", "timeout s5 heard by s3 s4"), ("c1 s5", "to s5 heard by nobody")]),
         (
             "paxos",
             &[
