@@ -21,6 +21,7 @@ use catalog::challenges::{Purpose, SearchProgress, SearchRequest};
 use catalog::job::{JobProgress, Request};
 use playback::{ListedMove, Seek};
 use run_format::SavedRun;
+use run_format::verbs::Verb;
 use scene::ActorId;
 use system_api::whiteboard::{Hearers, LateMessage, Offer, Options, move_text};
 use system_api::whiteboard::{NodeId, NodeSet};
@@ -86,7 +87,9 @@ impl Whiteboard {
         self.offers.extend(offers(None, pane));
         let script = pane.run.simulation.script();
         self.late = board.late_messages();
-        self.late.retain(|late| script.offers(&format!("send {}", late.name)));
+        if !script.allows(&Verb::Late) {
+            self.late.clear();
+        }
         let step = pane.position().step;
         if self.read_for.as_ref().is_some_and(|(frame, _)| frame.position.step != step) {
             self.search = None;
@@ -285,7 +288,7 @@ fn offers(node: Option<ActorId>, pane: &Pane) -> Vec<Offer> {
 
 impl Draft {
     fn new(offer: Offer, pane: &Pane) -> Self {
-        let example = pane.run.simulation.whiteboard().example().to_owned();
+        let example = pane.run.simulation.whiteboard().example();
         Self {
             hearers: offer.audience.without(offer.left_out),
             text: example.clone(),
@@ -302,7 +305,7 @@ impl Draft {
         if self.asks_for_value() && self.text != self.example {
             return format!("{}: {}", self.offer.label, self.text).into();
         }
-        let mut action = self.offer.deed.clone();
+        let mut action = self.offer.action.clone();
         if let Some(index) = self.up_to {
             action.push_str(&format!(" up to entry {index}"));
         }
@@ -326,7 +329,7 @@ impl Draft {
     }
 
     fn is_wait(&self) -> bool {
-        self.offer.command == "wait"
+        self.offer.act.is_wait()
     }
 
     fn asks_for_value(&self) -> bool {

@@ -24,14 +24,14 @@ pub(super) struct Options {
     pub(super) json: bool,
 }
 
-/// Prints a shortest solution, and returns the exit status.
+/// Prints a solution, and returns the exit status.
 pub(super) fn solve(
     saved: &SavedRun,
     options: &Options,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
     let run = tasks::unplayed(saved);
-    let request = SearchRequest::new(&run, Purpose::Shortest(options.tries));
+    let request = SearchRequest::new(&run, Purpose::Author(options.tries));
     let progress = Search::new(&request).map_err(Failure::Input)?.finish();
     let (mut moves, mut history, mut link) = (Vec::new(), Vec::new(), None);
     if let Some(advice) = &progress.advice {
@@ -55,7 +55,11 @@ pub(super) fn solve(
         return Ok(status);
     }
     output::write_printable(out, |out| {
-        writeln!(out, "{reason} The search has tried {} moves.", progress.tried)?;
+        if moves.is_empty() {
+            return writeln!(out, "{reason}");
+        }
+        let unit = if progress.tried == 1 { "move" } else { "moves" };
+        writeln!(out, "{reason} The search has tried {} {unit}.", progress.tried)?;
         for ((number, command), caption) in (1..).zip(&moves).zip(&history) {
             writeln!(out, "  {number}. {command}\n     {caption}")?;
         }

@@ -121,7 +121,7 @@ pub use story::what_if::Consequences;
 pub use timeline::Timeline;
 pub use timeline::headlines::Headline;
 pub use views::{
-    AppliedRule, Fate, Inspector, ListedMove, Reply, RunMetrics, RunSetup, Whiteboard, replies,
+    AppliedRule, Fate, Inspector, ListedMove, Reply, RunMetrics, RunSetup, WhiteboardView, replies,
 };
 pub use write::scenario::captioned_scenario;
 pub use write::{history, trace};

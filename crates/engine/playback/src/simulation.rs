@@ -33,7 +33,7 @@ use crate::views::operations::OperationLog;
 use crate::views::pseudocode::{self, AppliedRule};
 use crate::views::step_records::StepRecords;
 use crate::views::tables::Tables;
-use crate::views::{Inspector, RunMetrics, RunSetup, Whiteboard, event_log, frame, waiting};
+use crate::views::{Inspector, RunMetrics, RunSetup, WhiteboardView, event_log, frame, waiting};
 
 /// A run of one system, as the page and the command line drive it.
 pub struct Simulation {
@@ -149,13 +149,13 @@ impl Simulation {
     }
 
     /// The moves that were made, and those that can be made at the playhead.
-    pub const fn whiteboard(&self) -> Whiteboard<'_> {
-        Whiteboard::of(&self.timeline)
+    pub const fn whiteboard(&self) -> WhiteboardView<'_> {
+        WhiteboardView::of(&self.timeline)
     }
 
     /// A search for the moves that solve the open task from the playhead, if that is on the whiteboard.
     pub fn solver(&self) -> Option<Solver> {
-        Solver::new(&self.timeline, self.whiteboard().requests())
+        Solver::new(&self.timeline, self.whiteboard().next_example())
     }
 
     /// The metrics of the run.
@@ -485,9 +485,8 @@ impl Simulation {
         self.timeline.finish_move();
         let at = self.timeline.time_of_command();
         let commands = Command::read_all(&self.timeline.playhead().run, at, text)?;
-        if let Some(Command { text, .. }) =
-            commands.iter().find(|it| !self.script().offers(&it.text))
-        {
+        let allowed = self.script().allowed_moves();
+        if let Some(Command { text, .. }) = commands.iter().find(|it| !it.is_allowed(&allowed)) {
             return Err(Refused(format!("“{text}” is not one of the moves of this challenge")));
         }
         for command in commands {

@@ -1,122 +1,104 @@
-//! A breadth-first search over moves, for the shortest way to the goal of a task.
+//! A search over moves, for a way to the goal of a task.
 //!
-//! It makes the moves that the whiteboard offers on copies of the run, whose script decides when the
-//! goal is reached. Moves leave out most orders of events, so finding nothing proves nothing.
+//! It makes the moves that the whiteboard offers (`candidates`) on copies of the run, whose script
+//! decides when the goal is reached. It goes on from the states that look newest (`novelty`), and
+//! shortens what it finds. Moves leave out most orders of events, so finding nothing proves nothing.
 //!
-//! Invariant: the result and the counts depend only on the run, and not on the slices of the search.
+//! Invariant: the result and the count depend only on the run, and not on the slices of the search.
 
 mod candidates;
+mod novelty;
 mod symmetry;
 
-use std::cmp::Reverse;
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::BTreeSet;
 use std::hash::Hasher;
 use std::rc::Rc;
 
-use run_format::Solution;
-use scene::Order;
+use protocol::NodeSet;
+use run_format::verbs::Verb;
+use run_format::{Action, Trigger};
 use sim::{FixedHasher, Step, World};
-use system_api::whiteboard::{Position, Sketcher, waiting_messages};
-use system_api::{Cluster, Node, is_move};
+use system_api::whiteboard::{Position, steps_of_move, waiting_messages};
+use system_api::{Cluster, Node};
 use verify::{Run, Script};
 
-use self::candidates::{Breadth, Candidate};
+use self::candidates::{Breadth, Candidate, Candidates, Rules};
+use self::novelty::Frontier;
 use self::symmetry::Classes;
 use crate::input::command::{Command, next_time};
 use crate::story::script::ScriptProgress;
 use crate::timeline::Timeline;
-use crate::timeline::moves::has_request;
-use crate::views::whiteboard::example;
+use crate::timeline::moves::{NamedNodes, has_request};
 
 /// The most steps that the script may make between two moves. It could go back to the running clock.
 const SCRIPT_STEPS_MAX: usize = 100_000;
 
-/// A search that runs in slices.
-#[derive(Clone)]
+/// A search that tries one move at a time.
 pub struct Solver {
     script: Script<Cluster>,
     /// The index of the action that only a solution reaches.
     goal: usize,
-    task: Solution,
-    breadth: Breadth,
-    sketcher: Sketcher,
+    rules: Rules,
+    /// The nodes that the goal names.
+    named: NodeSet,
     start: Rc<State>,
-    /// The states of one depth that are yet to be expanded, the most promising first.
-    level: VecDeque<Waiting>,
-    /// The states of the next depth.
-    next_level: Vec<Waiting>,
+    frontier: Frontier<Waiting>,
+    /// The state whose moves are being tried.
+    current: Option<(Rc<State>, Candidates)>,
     seen: BTreeSet<u64>,
-    /// The last move of each state that was kept, with the index of the one before it.
-    tree: Vec<(Option<usize>, String)>,
     tried: u64,
-    depth: usize,
 }
 
 #[derive(Clone)]
 struct State {
     run: Run<Cluster>,
-    /// Its index in the tree. `None` for the start.
-    index: Option<usize>,
-    depth: usize,
-    requests: usize,
+    /// The moves that have led to it.
+    path: Vec<Rc<Candidate>>,
+    /// The number of the value that the next request gets.
+    next_example: usize,
     classes: Classes,
 }
 
-/// A state that is yet to be expanded. Most never are, so it is played again instead of being kept.
-#[derive(Clone)]
-struct Waiting {
-    parent: Rc<State>,
-    /// Its index in the tree. `None` for the start, which is its own parent.
-    index: Option<usize>,
-    rank: Rank,
-}
-
-/// The order of the states of one depth, lowest first. It changes only how soon a solution is found.
-#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-struct Rank {
-    /// The violations so far and the actions that are done, which are often steps towards the goal.
-    progress: Reverse<usize>,
-    /// The moves that were heard by all or by nobody. Most harm needs nodes that disagree.
-    uniform_moves: usize,
+/// A state whose moves are yet to be tried.
+enum Waiting {
+    /// Most states never get their turn, so one is played again from its parent instead of being kept.
+    Child(Rc<State>, Rc<Candidate>),
+    Kept(Rc<State>, Breadth),
 }
 
 impl Solver {
     /// `None` unless a task is open on the whiteboard.
-    pub(crate) fn new(timeline: &Timeline, requests: usize) -> Option<Self> {
+    pub(crate) fn new(timeline: &Timeline, next_example: usize) -> Option<Self> {
         let progress = ScriptProgress::of(timeline);
         let run = &timeline.playhead().run;
-        let task = progress.open_task().filter(|_| run.world().is_whiteboard())?;
+        let world = run.world();
+        let task = progress.open_task().filter(|_| world.is_whiteboard())?;
+        let goal = progress.task()?.goal;
         let mut script = timeline.script().clone();
         script.interventions.truncate(run.interventions_done());
-        let classes =
-            Classes::after(run.world(), progress.actions(), &script.saved_interventions());
-        let mut start = State { run: run.clone(), index: None, depth: 0, requests, classes };
-        follow_script(&mut start.run, &script);
-        let start = Rc::new(start);
-        let listed = &progress.actions()[task].solution.moves;
-        Some(Self {
-            breadth: if listed.is_empty() { Breadth::Plain } else { Breadth::Listed },
-            script,
-            goal: progress.task()?.goal,
-            task: progress.actions()[task].solution.clone(),
-            sketcher: Sketcher::new(run.world().config()),
-            level: VecDeque::from([Waiting {
-                parent: Rc::clone(&start),
-                index: None,
-                rank: Rank::default(),
-            }]),
-            next_level: Vec::new(),
-            start,
-            seen: BTreeSet::new(),
-            tree: Vec::new(),
-            tried: 0,
-            depth: 0,
-        })
-    }
 
-    /// The same search with late messages, if this one leaves them out because its task lists no moves.
-    pub fn with_late_messages(&self) -> Option<Self> {
-        (self.breadth == Breadth::Plain).then(|| Self { breadth: Breadth::Late, ..self.clone() })
+        let conditions = conditions(&progress.actions()[task..=goal]);
+        let named = conditions.iter().map(|text| NamedNodes::of_text(world, text).actors);
+        let named = named.fold(NodeSet::default(), NodeSet::union);
+        let mut classes = Classes::after(timeline, progress.actions(), task);
+        classes.refine(NamedNodes { actors: named, hearers: NodeSet::default() });
+        let mut start = State { run: run.clone(), path: Vec::new(), next_example, classes };
+        follow_script(&mut start.run, &script);
+
+        let start = Rc::new(start);
+        let mut frontier = Frontier::default();
+        frontier.push(0, Waiting::Kept(Rc::clone(&start), Breadth::Usual));
+        Some(Self {
+            script,
+            goal,
+            rules: Rules::new(world, progress.allowed_moves(), &conditions),
+            named,
+            start,
+            frontier,
+            current: None,
+            seen: BTreeSet::new(),
+            tried: 0,
+        })
     }
 
     /// The number of moves that it has tried.
@@ -124,95 +106,135 @@ impl Solver {
         self.tried
     }
 
-    /// It has found no solution with this many moves or fewer.
-    pub const fn depth(&self) -> usize {
-        self.depth
-    }
-
     /// Whether no move leads to a state that it has not seen.
     pub fn is_exhausted(&self) -> bool {
-        self.level.is_empty() && self.next_level.is_empty()
+        self.current.is_none() && self.frontier.is_empty()
     }
 
     /// Whether these commands reach the goal from the start of the search.
     pub fn is_solved_by(&self, commands: &[String]) -> bool {
         let mut state = State::clone(&self.start);
-        for command in commands {
-            let next = steps_of(&state.run, command).and_then(|steps| self.after(&state, steps));
+        for text in commands {
+            let at = next_time(state.run.world(), state.run.world().now());
+            let Ok((command, steps)) = Command::read(Position::of(&state.run), at, text) else {
+                return false;
+            };
+            let is_allowed = command.is_allowed(&self.rules.allowed);
+            let next = self.after_steps(&state, steps).filter(|_| is_allowed);
             let Some(next) = next else { return false };
             state = next;
         }
         self.is_goal(&state)
     }
 
-    /// Tries the moves of one more state. Returns the commands of a shortest solution, if one of
-    /// them reaches the goal.
+    /// Tries one more move. Returns the commands of a solution, if that move reaches the goal.
     pub fn advance(&mut self) -> Option<Vec<String>> {
-        if self.level.is_empty() {
-            self.next_level.order_by_key(|waiting| waiting.rank);
-            self.level = std::mem::take(&mut self.next_level).into();
+        let (state, candidate) = self.next_candidate()?;
+        self.tried += 1;
+        let next = self.after(&state, &candidate)?;
+        let candidate = Rc::new(candidate);
+        if self.is_goal(&next) {
+            let path = self.shortened([&state.path[..], &[candidate]].concat());
+            let config = next.run.world().config();
+            return Some(path.iter().map(|candidate| candidate.text(config)).collect());
         }
-        let waiting = self.level.pop_front()?;
-        let state = self.restore(&waiting);
-        self.depth = state.depth;
-        let position = Position::of(&state.run);
-        let example = example(position.world, state.requests);
-        let offered = (&self.task, self.breadth);
-        let candidates =
-            candidates::all(&self.sketcher, position, offered, &state.classes, example);
-        for Candidate { command, is_uniform } in candidates {
-            self.tried += 1;
-            let Some(next) = self.sketch(&state, &command) else { continue };
-            if self.is_goal(&next) {
-                let commands = self.path(state.index, command);
-                // The sketch of a wait may have ended too early.
-                if self.is_solved_by(&commands) {
-                    return Some(commands);
-                }
-            } else if self.seen.insert(self.fingerprint(&next.run)) {
-                let rank = Rank {
-                    progress: Reverse(next.run.violations().len() + closed_actions(&next.run)),
-                    uniform_moves: waiting.rank.uniform_moves + usize::from(is_uniform),
-                };
-                let index = Some(self.tree.len());
-                self.tree.push((state.index, command));
-                self.next_level.push(Waiting { parent: Rc::clone(&state), index, rank });
-            }
+        if self.seen.insert(self.fingerprint(&next.run)) {
+            let cost = self.frontier.cost_of(&next.run, self.named, state.path.len() + 1);
+            self.frontier.push(cost, Waiting::Child(state, candidate));
         }
         None
     }
 
-    fn restore(&self, waiting: &Waiting) -> Rc<State> {
-        let Some(index) = waiting.index else { return Rc::clone(&waiting.parent) };
-        let (_, command) = &self.tree[index];
-        let mut state = self.sketch(&waiting.parent, command).expect("the move was made before");
-        state.index = Some(index);
-        state.classes.refine(state.run.world(), command);
-        Rc::new(state)
+    fn next_candidate(&mut self) -> Option<(Rc<State>, Candidate)> {
+        loop {
+            if let Some((state, candidates)) = &mut self.current
+                && let Some(candidate) = candidates.next(state, &self.rules)
+            {
+                return Some((Rc::clone(state), candidate));
+            }
+            self.current = None;
+            let (cost, waiting) = self.frontier.pop()?;
+            let (state, breadth) = match waiting {
+                Waiting::Kept(state, breadth) => (state, breadth),
+                Waiting::Child(parent, candidate) => {
+                    let mut state = self.after(&parent, &candidate).expect("it was made before");
+                    state.classes.refine(candidate.named(state.run.world()));
+                    state.path = [&parent.path[..], &[candidate]].concat();
+                    (Rc::new(state), Breadth::Usual)
+                }
+            };
+            if breadth == Breadth::Usual && self.rules.has_rare_moves {
+                let rare = Waiting::Kept(Rc::clone(&state), Breadth::Rare);
+                self.frontier.push(cost + novelty::w("RARE", 40), rare);
+            }
+            let candidates = Candidates::new(&state, breadth);
+            self.current = Some((state, candidates));
+        }
+    }
+
+    /// Leaves out every move, and every two moves, without which the rest still reaches the goal.
+    fn shortened(&self, mut path: Vec<Rc<Candidate>>) -> Vec<Rc<Candidate>> {
+        while let Some(shorter) = self.shorter(&path) {
+            path = shorter;
+        }
+        path
+    }
+
+    fn shorter(&self, path: &[Rc<Candidate>]) -> Option<Vec<Rc<Candidate>>> {
+        let mut before = State::clone(&self.start);
+        // The last move reaches the goal, so it stays.
+        for first in 0..path.len() - 1 {
+            let mut state = before.clone();
+            // `state` has all moves before `second` but the first. If the two are equal, only one is
+            // left out.
+            for second in first..path.len() - 1 {
+                let rest = &path[second + 1..];
+                if let Some(length) = self.moves_to_goal(&state, rest) {
+                    let between = &path[(first + 1).min(second)..second];
+                    return Some([&path[..first], between, &rest[..length]].concat());
+                }
+                if second > first {
+                    let Some(next) = self.after(&state, &path[second]) else { break };
+                    state = next;
+                }
+            }
+            before = self.after(&before, &path[first])?;
+        }
+        None
+    }
+
+    /// After how many of these moves the goal is reached, if it is.
+    fn moves_to_goal(&self, from: &State, moves: &[Rc<Candidate>]) -> Option<usize> {
+        let mut state = self.after(from, &moves[0])?;
+        let mut made = 1;
+        while !self.is_goal(&state) {
+            state = self.after(&state, moves.get(made)?)?;
+            made += 1;
+        }
+        Some(made)
     }
 
     /// The state after a command that the search has chosen. `None` if that is refused.
-    fn sketch(&self, state: &State, command: &str) -> Option<State> {
+    fn after(&self, state: &State, candidate: &Candidate) -> Option<State> {
         let world = state.run.world();
-        let steps = if is_move(world, command) {
-            self.sketcher.steps(Position::of(&state.run), next_time(world, world.now()), command)
-        } else {
-            steps_of(&state.run, command)
+        let at = next_time(world, world.now());
+        let steps = match candidate {
+            Candidate::Move(made) => steps_of_move(Position::of(&state.run), at, made)?,
+            Candidate::Fault(fault) => vec![Step { at, choice: fault.clone().into() }],
         };
-        self.after(state, steps?)
+        self.after_steps(state, steps)
     }
 
-    /// The state after the steps of a command.
-    fn after(&self, state: &State, steps: Vec<Step<Node>>) -> Option<State> {
-        let mut next = state.clone();
-        next.depth += 1;
-        next.requests += usize::from(has_request(state.run.world(), &steps));
+    /// The state after the steps of a command, without its path.
+    fn after_steps(&self, state: &State, steps: Vec<Step<Node>>) -> Option<State> {
+        let next_example = state.next_example + usize::from(has_request(state.run.world(), &steps));
+        let mut run = state.run.clone();
         let mut events = Vec::new();
         for step in steps {
-            next.run.apply(&self.script, step, &mut events).ok()?;
+            run.apply(&self.script, step, &mut events).ok()?;
         }
-        follow_script(&mut next.run, &self.script);
-        Some(next)
+        follow_script(&mut run, &self.script);
+        Some(State { run, path: Vec::new(), next_example, classes: state.classes.clone() })
     }
 
     fn is_goal(&self, state: &State) -> bool {
@@ -222,7 +244,7 @@ impl Solver {
     /// Tells states apart by all that can still matter. A late message matters only if it is offered.
     fn fingerprint(&self, run: &Run<Cluster>) -> u64 {
         let world = run.world();
-        let messages = if self.breadth.has(&self.task, "late") {
+        let messages = if self.rules.allowed.allows(&Verb::Late) {
             world.fingerprint_of_messages()
         } else {
             waiting_messages(world)
@@ -233,33 +255,27 @@ impl Solver {
         hasher.write_u64(world.fingerprint_without_messages());
         hasher.write_u64(messages);
         hasher.write_usize(closed_actions(run));
-        if world.config().system.spec().whiteboard.is_timed {
+        if world.config().system.spec().whiteboard.is_timed() {
             hasher.write_u64(world.now().0);
         }
         run.monitors().for_each(|monitor| monitor.hash_state(&mut hasher));
         hasher.finish()
     }
+}
 
-    fn path(&self, mut index: Option<usize>, last: String) -> Vec<String> {
-        let mut commands = vec![last];
-        while let Some((parent, command)) = index.map(|index| &self.tree[index]) {
-            commands.push(command.clone());
-            index = *parent;
+/// The conditions for which these actions wait, each without `and`.
+fn conditions(actions: &[Action]) -> Vec<&str> {
+    let mut conditions = Vec::new();
+    for action in actions {
+        if let Trigger::When(text) = &action.trigger {
+            conditions.extend(text.trim_start_matches(Trigger::NEWLY).split(" and "));
         }
-        commands.reverse();
-        commands
     }
+    conditions
 }
 
 fn closed_actions(run: &Run<Cluster>) -> usize {
     run.actions().iter().filter(|action| !action.is_open()).count()
-}
-
-/// The steps that a command has when a user enters it. `None` if it is refused.
-fn steps_of(run: &Run<Cluster>, command: &str) -> Option<Vec<Step<Node>>> {
-    let at = next_time(run.world(), run.world().now());
-    let (_, steps) = Command::read(Position::of(run), at, command).ok()?;
-    Some(steps)
 }
 
 /// Plays the rest of an open move, and the actions whose conditions have come to hold.

@@ -30,4 +30,4 @@ pub(crate) use self::picture::Picture;
 pub use self::pseudocode::AppliedRule;
 pub use self::replies::{Reply, replies};
 pub use self::setup::RunSetup;
-pub use self::whiteboard::{ListedMove, Whiteboard};
+pub use self::whiteboard::{ListedMove, WhiteboardView};

@@ -25,6 +25,7 @@ pub mod solution;
 pub mod syntax;
 pub mod text;
 mod varint;
+pub mod verbs;
 
 use sim::delay::Delay;
 pub use sim::{Network, duration};
@@ -32,7 +33,7 @@ pub use sim::{Network, duration};
 pub use self::check::{ValidationError, validate};
 pub use self::file::FileError;
 pub use self::link::LinkError;
-pub use self::moves::{may_be_move, may_use_whiteboard, names_hearers};
+pub use self::moves::{may_be_move, may_use_whiteboard, names_hearers, resembles_move};
 pub use self::names::DisplayNames;
 pub use self::presentation::{Detail, Focus, Presentation};
 pub use self::program::{Program, SourceFile};

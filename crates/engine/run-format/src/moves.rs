@@ -24,9 +24,18 @@ pub fn may_be_move(text: &str) -> bool {
     names_hearers(text) || lacks_hearers || has_verb(text, &["send", "wait"])
 }
 
+/// Like [`may_be_move`], and also for the forms that people type: `heard only by s3`, hearers in
+/// quotes, or `timeout s5 to s3`. Such a text is a move only if it is no other command.
+pub fn resembles_move(text: &str) -> bool {
+    let lower = text.to_ascii_lowercase();
+    may_be_move(text)
+        || [" heard by", " heard only by"].iter().any(|words| lower.contains(words))
+        || lower.contains(" to ") && has_verb(text, &["timeout"])
+}
+
 /// Whether a command in this text may be a move, or goes to the whiteboard.
 pub fn may_use_whiteboard(text: &str) -> bool {
-    may_be_move(text) || has_verb(text, &["whiteboard"])
+    resembles_move(text) || has_verb(text, &["whiteboard"])
 }
 
 /// Whether a command in this text begins with one of these words.

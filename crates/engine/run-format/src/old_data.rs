@@ -5,7 +5,7 @@
 //!
 //! Invariant: [`quote_line`] describes the consoles of those formats, so it never changes.
 
-use crate::moves::{HEARD_BY, find_hearers, has_verb, may_use_whiteboard};
+use crate::moves::{HEARD_BY, find_hearers, has_verb, may_be_move};
 use crate::normalize::LINE_BREAK;
 use crate::{Action, SavedRun};
 
@@ -79,7 +79,7 @@ fn quote_command(system: &str, text: &mut String, is_whiteboard: &mut bool) {
 fn follow(command: &str, is_whiteboard: &mut bool) {
     if has_verb(command, &["live"]) {
         *is_whiteboard = false;
-    } else if may_use_whiteboard(command) {
+    } else if may_be_move(command) || has_verb(command, &["whiteboard"]) {
         *is_whiteboard = true;
     }
 }

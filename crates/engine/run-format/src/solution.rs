@@ -1,6 +1,7 @@
 //! What a question or a task has besides its text: the answer, the choices, the hints and the
 //! commands that solve it. None of them affects the run.
 
+use crate::verbs::AllowedMoves;
 use crate::{Action, duration};
 
 /// The maximum length of an answer, in characters.
@@ -30,7 +31,7 @@ pub struct Solution {
     pub hints: Vec<String>,
     /// The commands that solve a task. Each may begin with a delay: see [`split_delay`].
     pub commands: Vec<String>,
-    /// The moves that a task offers, by the words of [`Self::offers`]. Without any, it offers all.
+    /// The words for [`Self::allowed_moves`], as its author wrote them.
     pub moves: Vec<String>,
     /// Whether the answer to the previous question is shown after this action.
     pub reveals: bool,
@@ -47,32 +48,14 @@ impl Solution {
         self.choices.get(self.correct?).map(String::as_str)
     }
 
-    /// Whether the task offers this command. `moves` has to list its verb, or for a late message
-    /// `late` or `copy`, and each ending such as `before fsync`.
-    pub fn offers(&self, command: &str) -> bool {
-        let endings = ["without replies", "before fsync"].into_iter();
-        let mut words = endings.filter(|ending| command.contains(ending)).chain([verb(command)]);
-        words.all(|word| self.lists(word))
-    }
-
-    /// Whether the task offers the moves with this word.
-    pub fn lists(&self, word: &str) -> bool {
-        self.moves.is_empty() || self.moves.iter().any(|listed| listed.eq_ignore_ascii_case(word))
+    /// What the task lets the reader do.
+    pub fn allowed_moves(&self) -> AllowedMoves {
+        AllowedMoves::new(&self.moves)
     }
 
     /// The answer, or else the correct choice. `None` if the author gave neither.
     pub fn explanation(&self) -> Option<&str> {
         if self.answer.is_empty() { self.correct_choice() } else { Some(&self.answer) }
-    }
-}
-
-/// The word by which `moves` names a command: its first that is not the name of a node.
-pub fn verb(command: &str) -> &str {
-    let mut words = command.split(' ');
-    match words.find(|word| !word.ends_with(|last: char| last.is_ascii_digit())) {
-        Some("send") if command.starts_with("send copy") => "copy",
-        Some("send") if command.contains('#') => "late",
-        word => word.unwrap_or_default(),
     }
 }
 
@@ -161,23 +144,6 @@ hint = "A leader needs a majority."
         let link = link::encode(&run);
         assert!(link.starts_with("s=6."), "{link}");
         assert_eq!(link::decode(&link), Ok(run));
-    }
-
-    #[test]
-    fn task_offers_only_its_moves() {
-        let moves = ["put", "send", "late", "before fsync"].map(str::to_owned).into();
-        let task = crate::Solution { moves, ..Default::default() };
-        for (command, is_offered) in [
-            ("c1 put x 7 to s1 heard by s2 before fsync", true),
-            ("c1 put x 7 to s1 heard by s2 without replies", false),
-            ("send s1 heard by all", true),
-            ("send s1>s2#3", true),
-            ("send copy of s1>s2#3", false),
-            ("wipe s1", false),
-            ("live", false),
-        ] {
-            assert_eq!(task.offers(command), is_offered, "{command}");
-        }
     }
 
     #[test]

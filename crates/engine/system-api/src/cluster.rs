@@ -8,7 +8,7 @@ use protocol::{Micros, NodeId, NodeSet};
 use run_format::SavedRun;
 use sim::{Choice, Event, Link, PacketId, Step, System, World};
 use verify::linearizability::{HasHistory, HistoryEvent, Model};
-use verify::{ActionError, ChangeSet, Monitor, Move, Run, SystemUnderTest};
+use verify::{ActionError, ChangeSet, Monitor, PlannedMove, Run, SystemUnderTest};
 use view_model::SourceLine;
 
 use super::value::Encoded;
@@ -39,6 +39,8 @@ pub struct Config {
 pub struct Observed {
     /// What nodes did in the last rounds.
     pub rounds: Rounds,
+    /// How many entries any server has known to be committed while the run was on the whiteboard.
+    pub committed: u64,
     /// System-specific state: see [`Presentation::observe`](super::Presentation::observe).
     pub custom: AnyState,
 }
@@ -171,7 +173,7 @@ impl System for Cluster {
     }
 
     fn keeps_time_in_moves(config: &Config) -> bool {
-        config.system.spec().whiteboard.is_timed
+        config.system.spec().whiteboard.is_timed()
     }
 
     fn is_session_heartbeat(config: &Config, id: PacketId, message: &Message) -> bool {
@@ -226,12 +228,17 @@ impl SystemUnderTest for Cluster {
         run: &Run<Self>,
         at: Micros,
         command: &ParsedCommand,
-    ) -> Option<Result<Move<Self>, ActionError>> {
-        let ParsedCommand::Move(text) = command else { return None };
-        Some(
-            whiteboard::plan_move(whiteboard::Position::of(run), at, text)
-                .map(|found| found.planned),
-        )
+    ) -> Option<Result<PlannedMove<Self>, ActionError>> {
+        let position = whiteboard::Position::of(run);
+        match command {
+            ParsedCommand::Move(made) => {
+                Some(whiteboard::engine().and_then(|engine| (engine.plan)(position, at, made)))
+            }
+            ParsedCommand::DeferredMove(text) => Some(whiteboard::plan_text(position, at, text)),
+            ParsedCommand::Choice(_) | ParsedCommand::Deferred(_) | ParsedCommand::Refused(_) => {
+                None
+            }
+        }
     }
 
     fn has_role(world: &World<Self>, role: &str) -> bool {
@@ -261,6 +268,13 @@ impl SystemUnderTest for Cluster {
             if let Some(round_event) = note.system.round_event(note) {
                 observed.rounds.record(RoundEvent { node: *node, ..round_event });
             }
+        }
+        if world.is_whiteboard()
+            && !events.is_empty()
+            && let Some(log) = world.config().system.spec().log
+        {
+            let known = world.hosts().filter_map(|(_, host)| log.committed(host.process.as_ref()?));
+            observed.committed = known.fold(observed.committed, u64::max);
         }
         world.config().system.changes(&mut observed.custom, world, events)
     }

@@ -81,6 +81,7 @@ mod settings;
 mod spec;
 mod status;
 mod surprises;
+mod task_moves;
 mod templates;
 mod trace;
 mod unknown_nodes;
@@ -133,6 +134,7 @@ pub use settings::{REMOVED_BUG_KEY, SettingError, SettingSpec, SettingValues, Se
 pub use spec::{Spec, Texts};
 pub use status::{Epoch, Role, Status};
 pub use surprises::surprises;
+pub use task_moves::unknown_move;
 pub use templates::{
     Fields, MessageText, NoteData, Sentences, data_facts, facts, fields_to_data, fill,
 };

@@ -3,6 +3,8 @@
 //! Text is repaired and parsed once. Only a command whose meaning depends on the state, such as
 //! `crash leader`, is completed when it is due.
 
+use std::rc::Rc;
+
 use sim::{Choice, Fault, World};
 use verify::{ActionError, Awaited};
 
@@ -16,8 +18,10 @@ pub enum ParsedCommand {
     /// It names a role, a type of message, a node's next timer, a timer of a user's program, or no
     /// receiver, so only the state completes it. The text is plain, and needs no more repair.
     Deferred(String),
-    /// A move of the whiteboard as it was written. Only the state decides its steps.
-    Move(String),
+    /// A move of the whiteboard. Only the state decides its steps.
+    Move(Rc<whiteboard::Move>),
+    /// A move as a script or a link has it. It may name a role, so it is parsed when it is due.
+    DeferredMove(String),
     /// It can never be applied.
     Refused(ActionError),
 }
@@ -31,7 +35,7 @@ impl ParsedCommand {
     /// Reads the text of one stored or typed command.
     pub(super) fn read(world: &World<Cluster>, text: &str) -> Self {
         if paste::is_move(world, text) {
-            return Self::Move(text.to_owned());
+            return Self::DeferredMove(text.to_owned());
         }
         let parsed = paste::read_plain(world, text).and_then(|lines| match &lines[..] {
             [line] if depends_on_state(world, line) => Ok(Self::Deferred(line.clone())),
@@ -57,7 +61,8 @@ impl ParsedCommand {
                 result => result,
             },
             // All that its steps have in common is that they are on the whiteboard.
-            Self::Move(text) => {
+            Self::Move(_) => Ok(Fault::Whiteboard.into()),
+            Self::DeferredMove(text) => {
                 (whiteboard::engine()?.check)(world, text).map(|()| Fault::Whiteboard.into())
             }
             Self::Refused(error) => Err(error.clone()),
@@ -72,7 +77,7 @@ pub fn plain_choice(world: &World<Cluster>, line: &str) -> Result<Choice<Node>, 
 }
 
 /// Makes a command wait while its node cannot run it, and refuses one on an unsent message.
-fn require_ready(
+pub(crate) fn require_ready(
     world: &World<Cluster>,
     choice: Choice<Node>,
 ) -> Result<Choice<Node>, ActionError> {

@@ -43,7 +43,7 @@ pub fn read_commands(world: &World<Cluster>, text: &str) -> Result<Vec<String>, 
 
 /// Whether a text has a move. That does not depend on the state of the run.
 pub fn is_move(world: &World<Cluster>, text: &str) -> bool {
-    run_format::names_hearers(text) || run_format::may_be_move(text) && !is_plain(world, text)
+    run_format::names_hearers(text) || run_format::resembles_move(text) && !is_plain(world, text)
 }
 
 /// Whether a text is one or more commands, without any move.

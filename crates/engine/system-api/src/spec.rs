@@ -3,7 +3,7 @@
 use scene::Standing;
 use view_model::{Counter, LaneTerms};
 
-use crate::whiteboard::Whiteboard;
+use crate::whiteboard::WhiteboardSpec;
 use crate::{
     CommandLine, Fuzzing, GivenState, KeyNotes, ModelChecking, NodeConditions, Playground,
     ProgramHooks, ReplicatedLog, RoleAlias, Rules, Sentences, SettingSpec,
@@ -40,7 +40,7 @@ pub struct Spec {
     /// Its playground, if it has one.
     pub playground: Option<&'static Playground>,
     /// Its moves.
-    pub whiteboard: &'static Whiteboard,
+    pub whiteboard: &'static WhiteboardSpec,
     /// How its runs start from given disks, if they can.
     pub given_state: Option<&'static GivenState>,
     /// How it reads the program of a run, if its servers run one.
@@ -95,7 +95,7 @@ impl Spec {
             rules: Rules(&[]),
             metrics_prefix: name,
             playground: None,
-            whiteboard: &Whiteboard::PLAIN,
+            whiteboard: &WhiteboardSpec::PLAIN,
             given_state: None,
             program: None,
             log: None,

@@ -5,38 +5,43 @@
 //! replies come back. The announcements of the next *phase* wait for a move of their own, and all
 //! that nobody was to hear is *late*.
 //!
-//! One engine expands the moves of all systems into ordinary steps. A system only names its phases
-//! and its moves, in a [`Whiteboard`].
+//! One engine expands the moves of all systems into ordinary steps. A system only declares its
+//! phases and its moves, in a [`WhiteboardSpec`]. The engine is in this crate because a script's
+//! moves are planned by [`Cluster`] itself.
 //!
 //! | module | its job |
 //! | --- | --- |
-//! | `syntax` | reads and writes the text of a move |
+//! | `syntax` | reads and writes the text of a [`Move`] |
 //! | `plan` | decides with which steps a move begins |
 //! | `board` | plays on a copy of the world until the move comes to rest |
-//! | `story` | tells what came of it |
+//! | `untimed`, `timed` | the two schedulers, which say what else belongs to a move |
+//! | `caption` | tells what came of it |
 //! | `offers` | lists the moves that can be made, and the late messages |
-//! | `sketch` | plans without the words, for a search |
 //!
-//! Invariant: a move depends only on its text and on the run in which it is made.
+//! Invariant: the steps of a move depend only on the move and on the run in which it is made, and
+//! never on a caption.
 
 mod board;
+mod caption;
 mod offers;
 mod plan;
-mod sketch;
-mod story;
 mod syntax;
+mod timed;
+mod untimed;
 
 use std::ops::RangeInclusive;
 
 use protocol::Micros;
 pub use protocol::{NodeId, NodeSet};
 use sim::{PacketId, World};
-use verify::{ActionError, Move, Run};
+pub use verify::Audience;
+use verify::{ActionError, PlannedMove, Run};
 
+pub use self::board::Detail;
 pub use self::offers::{LateMessage, Offer, late_messages, offers, waiting_messages};
-pub use self::sketch::Sketcher;
-pub use self::syntax::{Hearers, Options, move_text};
-use crate::{Button, Cluster, Config, Message, Observed};
+pub use self::plan::{plan_move, steps_of_move};
+pub use self::syntax::{Act, Hearers, Instance, Move, Options, move_text};
+use crate::{Button, Cluster, Config, Message, NodeConditions, Note, Observed};
 
 /// What `send s1 up to 2` needs to know of a log.
 #[derive(Clone, Copy, Debug)]
@@ -47,17 +52,17 @@ pub struct LogParts {
     pub added: fn(&World<Cluster>, PacketId) -> Option<RangeInclusive<u64>>,
 }
 
-/// The moves of a system. Start from [`Whiteboard::PLAIN`].
+/// The moves of a system. Start from [`WhiteboardSpec::PLAIN`].
 #[derive(Clone, Copy, Debug)]
-pub struct Whiteboard {
+pub struct WhiteboardSpec {
     /// The settings with which **Start over** gives the protocol of its paper.
     pub settings: &'static [(&'static str, &'static str)],
-    /// What a run has without them, as the end of a sentence. Empty if that changes no move.
+    /// How the defaults differ from the paper, to follow “This run has”. Empty if no move differs.
     pub unlike_paper: &'static str,
     /// A message of no phase is a reply. Without any phases, a move ends with the first replies.
     pub phases: &'static [Phase],
     /// The moves that begin with a command. Of several with one label, a node offers the first that
-    /// anyone would hear. `{client}` is a client that is free, and `wait` leaves out the node.
+    /// anyone would hear. `{client}` is a client that is free.
     pub moves: &'static [Button],
     /// The timer of `timeout s5`. Without one, it is the node's timer that is due first.
     pub election_timer: Option<&'static str>,
@@ -71,16 +76,23 @@ pub struct Whiteboard {
     /// The prefix of the servers that the protocol treats alike, whatever their numbers. A search
     /// tries a move for only one of those that no move has told apart.
     pub alike: Option<&'static str>,
-    /// Whether sessions or locks depend on time. Timers then expire while a move plays, all other
-    /// messages go their way among the hearers, and `wait` lets time pass.
-    pub is_timed: bool,
-    /// A wait in which nothing has happened for this long stays quiet. Only a search relies on it.
-    pub quiet_after: Option<fn(&Config) -> Micros>,
-    /// The notes that tell a move, with a line for each. Tabs separate four parts:
+    /// Whether a note reports that its node has begun an election, or has taken a request into its
+    /// log. Only such a move is retried, or catches up the followers that lag behind.
+    pub is_attempt: fn(&Note) -> bool,
+    /// How time passes, if sessions or locks depend on it.
+    pub timing: Option<Timing>,
+    /// The conditions that **Set a goal…** offers for each node. `{value}` is the value of a request.
+    pub goals: &'static [NodeConditions],
+    /// The captions of moves, with a line for each note. Tabs separate four parts:
     /// - the code of a note and conditions, as in [`crate::KeyNotes`];
-    /// - `act` for what a node sets out to do, `result` for what comes of it, `outcome` for a result
-    ///   that is told in place of the act, or `aside` for a refusal and what else goes into the second line.
-    ///   Of several results, the one of the earliest line is told. A result ends a wait;
+    /// - its part in the caption:
+    ///   - `act` for what a node sets out to do;
+    ///   - `result` for what comes of it. Of several, that of the earliest line is told;
+    ///   - `outcome` for a result that is told in place of the act;
+    ///   - `refusal:WORDS` for a hearer that refuses, with the words that the picture shows;
+    ///   - `agreement` for one that agrees. It cancels an earlier refusal by the same node, and is
+    ///     told only if another has refused;
+    ///   - `aside` for what else goes into the second line;
     /// - a sentence, which for an act or an outcome has no full stop;
     /// - optionally, its end after the names of several nodes.
     ///
@@ -88,7 +100,7 @@ pub struct Whiteboard {
     pub sentences: &'static str,
 }
 
-impl Whiteboard {
+impl WhiteboardSpec {
     /// The moves Send and Time out, which every system has.
     pub const PLAIN: Self = Self {
         settings: &[],
@@ -100,10 +112,38 @@ impl Whiteboard {
         log: None,
         listeners: None,
         alike: None,
-        is_timed: false,
-        quiet_after: None,
+        is_attempt: |_| false,
+        timing: None,
+        goals: &[],
         sentences: "",
     };
+
+    /// Whether timers expire while a move plays.
+    pub const fn is_timed(&self) -> bool {
+        self.timing.is_some()
+    }
+}
+
+/// What a system declares if time passes during its moves. Timers then expire, all messages of no
+/// phase go their way among the hearers, and `wait` is a move.
+#[derive(Clone, Copy, Debug)]
+pub struct Timing {
+    /// The notes that end a wait, by their codes and conditions as in [`crate::KeyNotes`]. The first
+    /// pattern that matches decides, and one that begins with `!` lets the wait go on.
+    ///
+    /// Stored runs depend on this list, so a change needs their new digests pinned.
+    pub ends_wait: &'static [&'static [&'static str]],
+    /// The code of the note for an expired session, whose client is its `owner`.
+    pub expiry: Option<&'static str>,
+    /// Without a lasting fault, a wait in which nothing has happened for this long stays quiet.
+    pub quiet_after: Option<fn(&Config) -> Micros>,
+}
+
+impl Timing {
+    /// A system without sessions of clients, in which these notes end a wait.
+    pub const fn new(ends_wait: &'static [&'static [&'static str]]) -> Self {
+        Self { ends_wait, expiry: None, quiet_after: None }
+    }
 }
 
 /// The announcements that belong to one move.
@@ -113,6 +153,8 @@ pub struct Phase {
     pub kinds: &'static [&'static str],
     /// Which messages of those kinds it has.
     pub has: fn(&Message) -> bool,
+    /// The view of a message. A caption names only the senders of the latest.
+    pub view: fn(&Message) -> u64,
     /// The text of the button that sends them. `{message}` is the label of the first.
     pub label: &'static str,
     /// What a caption says that the senders do, before the `s` of the third person.
@@ -137,7 +179,15 @@ pub enum Mover {
 impl Phase {
     /// A phase whose sender offers it, and which is told by the label of its message.
     pub const fn new(label: &'static str, kinds: &'static [&'static str]) -> Self {
-        Self { kinds, has: |_| true, label, verb: "send", noun: "{message}", mover: Mover::Sender }
+        Self {
+            kinds,
+            has: |_| true,
+            view: |_| 0,
+            label,
+            verb: "send",
+            noun: "{message}",
+            mover: Mover::Sender,
+        }
     }
 }
 
@@ -157,36 +207,42 @@ impl<'a> Position<'a> {
     }
 }
 
-/// A move that can be made.
-pub struct PlannedMove {
-    /// Its text as links and files hold it, with node names in place of roles.
-    pub text: String,
-    /// Its steps.
-    pub planned: Move<Cluster>,
-}
-
 /// The ways into the engine, whose code the release page has in the part `tools`.
 pub(crate) struct Engine {
     pub(crate) split: fn(&World<Cluster>, &str) -> Result<Vec<String>, ActionError>,
     pub(crate) check: fn(&World<Cluster>, &str) -> Result<(), ActionError>,
-    plan: fn(Position<'_>, Micros, &str) -> Result<PlannedMove, ActionError>,
+    pub(crate) parse: fn(&World<Cluster>, &str) -> Result<Move, ActionError>,
+    pub(crate) plan: fn(Position<'_>, Micros, &Move) -> Result<PlannedMove<Cluster>, ActionError>,
+    text: fn(&Move, &Config) -> String,
 }
 
 pub(crate) fn engine() -> Result<&'static Engine, ActionError> {
     let engine = crate::in_part!(
         tools,
         fn whiteboard_engine() -> &'static Engine {
-            &Engine { split: syntax::split, check: syntax::check, plan: plan::of_text }
+            &Engine {
+                split: syntax::split,
+                check: syntax::check,
+                parse: Move::parse,
+                plan: plan_move,
+                text: Move::text,
+            }
         }
     );
     engine.ok_or_else(|| ActionError::Ambiguous("The whiteboard has not loaded".to_owned()))
 }
 
-/// Plans the move with this text, which begins at this time.
-pub fn plan_move(
+/// Parses a move and plans it, for a caller that is not in the part `tools` itself.
+pub fn plan_text(
     position: Position<'_>,
     at: Micros,
     text: &str,
-) -> Result<PlannedMove, ActionError> {
-    (engine()?.plan)(position, at, text)
+) -> Result<PlannedMove<Cluster>, ActionError> {
+    let engine = engine()?;
+    (engine.plan)(position, at, &(engine.parse)(position.world, text)?)
+}
+
+/// [`Move::text`], for the same callers.
+pub fn stored_text(config: &Config, made: &Move) -> String {
+    (engine().expect("only the engine makes a move").text)(made, config)
 }

@@ -66,7 +66,10 @@ pub use ignored::Ignored;
 pub use monitor::{Monitor, Property};
 pub use random_faults::RandomFaults;
 pub use rng::Rng;
-pub use run::{ActionState, Advance, Flight, Move, MoveStory, Run, SkippedIntervention, Violation};
+pub use run::{
+    ActionState, Advance, Audience, Flight, MoveCaption, PlannedMove, Run, SkippedIntervention,
+    Violation,
+};
 pub use script::{
     ActionError, NamedSystem, ParsedIntervention, Script, ScriptError, SystemUnderTest,
 };

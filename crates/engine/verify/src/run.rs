@@ -18,7 +18,7 @@ use run_format::{ClockMode, SavedRun};
 use sim::{Choice, Event, Sentence, Step, World};
 
 use self::control::ControlRuns;
-pub use self::moves::{Flight, Move, MoveStory};
+pub use self::moves::{Audience, Flight, MoveCaption, PlannedMove};
 use crate::change_set::ChangeSet;
 use crate::ignored::{Ignored, NodeSnapshot};
 use crate::monitor::{Monitor, Property, broken_assumption};

@@ -11,7 +11,7 @@ use sim::{Choice, CommandOf, Event, Step, System, World};
 
 use crate::change_set::ChangeSet;
 use crate::monitor::Monitor;
-use crate::run::{Move, Run};
+use crate::run::{PlannedMove, Run};
 use crate::wait::Awaited;
 
 /// A system whose runs can be scripted and checked.
@@ -56,7 +56,7 @@ pub trait SystemUnderTest: System {
         _: &Run<Self>,
         _at: Micros,
         _: &Self::ParsedCommand,
-    ) -> Option<Result<Move<Self>, ActionError>> {
+    ) -> Option<Result<PlannedMove<Self>, ActionError>> {
         None
     }
     /// Reads and resolves a command that is needed only once.

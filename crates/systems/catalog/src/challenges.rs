@@ -8,11 +8,12 @@ mod solve;
 
 use playback::{OpensAt, Simulation};
 use run_format::deck::Content;
+use run_format::verbs::Verb;
 use run_format::{Action, BUG_KEY, Expect, SavedRun, Solution, Trigger};
 use system_api::{REMOVED_BUG_KEY, SystemEntry};
 use view_model::{Bug, Sentence, TaskState};
 
-pub use self::author::{Draft, from_moves};
+pub use self::author::{Draft, from_moves, goals};
 pub use self::solve::{Advice, Purpose, Search, SearchProgress, SearchRequest};
 use crate::decks::{CHALLENGES, FIRST_LEVELS, Runs, tasks};
 use crate::{playground, settings};
@@ -84,7 +85,8 @@ pub fn of_bug(entry: &SystemEntry, bug: &Bug) -> Result<SavedRun, String> {
 
 /// Whether a challenge may go back to the running clock. One that was made of moves may not.
 pub fn may_go_live(run: &SavedRun) -> bool {
-    run.until_us == LIVE_US && run.script.iter().all(|action| action.solution.lists("live"))
+    let allows_live = |action: &Action| action.solution.allowed_moves().allows(&Verb::new("live"));
+    run.until_us == LIVE_US && run.script.iter().all(allows_live)
 }
 
 /// What a win on the whiteboard has broken, as the simulation tells it. `None` before the win, and if
@@ -148,7 +150,7 @@ pub fn with_rule(attempt: &Simulation) -> Result<Replay, String> {
         }
         correct.finish_move();
         let told = |moves: &[playback::ListedMove]| {
-            let own = moves.iter().find(|listed| listed.intervention == index)?;
+            let own = moves.iter().find(|listed| listed.intervention == Some(index))?;
             Some((own.summary.to_string(), own.detail.to_string()))
         };
         // A rule that only makes a restart remember more saves the cluster in a later move.

@@ -110,6 +110,29 @@ fn normalize_name(text: &str) -> String {
     text.chars().filter(|it| it.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
 
+/// The time up to which a run is played. Without `until`, that is at least to the end of its moves,
+/// since nobody knows beforehand how long their waits take.
+pub fn length_us(saved: &run_format::SavedRun) -> u64 {
+    let mut length_us = saved.length_us();
+    if saved.until_us != 0 || !saved.may_use_whiteboard() {
+        return length_us;
+    }
+    // Only a wait takes long.
+    let timed = find(&saved.system).filter(|entry| entry.system.spec().whiteboard.is_timed());
+    let opened = timed.map(|entry| verify::Run::<system_api::Cluster>::open(entry.system, saved));
+    let Some(Ok((mut run, script))) = opened else { return length_us };
+    let mut events = Vec::new();
+    while let Some(step) =
+        run.step(&script, sim::World::<system_api::Cluster>::TIME_MAX, &mut events)
+    {
+        if step.at.0 > length_us && !run.world().is_whiteboard() {
+            break;
+        }
+        length_us = length_us.max(step.at.0);
+    }
+    length_us
+}
+
 /// Opens a run at its start, however the name of its system is spelled. The error is a message for
 /// the user.
 pub fn open(run: &SavedRun) -> Result<Simulation, String> {

@@ -5,7 +5,7 @@ pub mod given;
 
 use playback::OpensAt;
 use run_format::{Action, BUG_KEY, SavedRun, Setting, Trigger};
-use system_api::whiteboard::Whiteboard;
+use system_api::whiteboard::WhiteboardSpec;
 use system_api::{Playground, SystemEntry};
 use view_model::Bug;
 
@@ -180,7 +180,7 @@ pub fn restart(mut run: SavedRun) -> Result<SavedRun, String> {
 pub fn restart_on_whiteboard(mut run: SavedRun) -> Result<SavedRun, String> {
     let playground = playground_of(&run)?;
     // Sessions are open by then. In the other systems, even the first election is a move.
-    let at_us = if whiteboard_of(&run)?.is_timed { playground.ready_us } else { 1 };
+    let at_us = if whiteboard_of(&run)?.is_timed() { playground.ready_us } else { 1 };
     run.script = vec![Action::new(Trigger::At(at_us), WHITEBOARD, "")];
     saved_at(&run, at_us)
 }
@@ -212,7 +212,7 @@ pub fn start_on_whiteboard(name: &str) -> Result<SavedRun, String> {
     on_whiteboard(run.clone(), &run)
 }
 
-fn whiteboard_of(run: &SavedRun) -> Result<&'static Whiteboard, String> {
+fn whiteboard_of(run: &SavedRun) -> Result<&'static WhiteboardSpec, String> {
     Ok(crate::require_system(&run.system)?.system.spec().whiteboard)
 }
 

@@ -1,21 +1,16 @@
-//! Every level can be won as written, by no fewer moves, and not with its rule.
+//! Every level can be won as written, and not with its rule.
 
 mod goals;
+mod search;
 mod sentences;
 
 use playback::{OpensAt, Simulation};
 use run_format::deck::{Content, Deck};
 use run_format::{SavedRun, link};
-use sim::{Step, World};
 use synod_catalog::audience::{self, SpeakerNotes};
-use synod_catalog::challenges::{
-    self, Advice, Draft, Purpose, Search, SearchProgress, SearchRequest,
-};
+use synod_catalog::challenges::{self, Draft, Purpose, Search, SearchProgress, SearchRequest};
 use synod_catalog::decks::{CHALLENGES, tasks};
 use synod_catalog::{SYSTEMS, playground};
-use system_api::whiteboard::{Position, Sketcher, plan_move};
-use system_api::{Cluster, plain_choice};
-use verify::Run;
 use view_model::TaskState;
 
 /// Each level with its id. The last one cannot be won.
@@ -101,54 +96,6 @@ fn replay_ends_on_the_rescue() {
 }
 
 #[test]
-#[ignore = "slow: searches every level"]
-fn best_score_is_the_shortest() {
-    let mut open = Vec::new();
-    for (id, run) in levels() {
-        // A wait of ZooKeeper has thousands of steps.
-        let tries =
-            if run.system == "zookeeper" { 3_000 } else { test_tier::pick(20_000, 200_000) };
-        let (written, progress) =
-            (tasks::solution(&run).len(), search(&run, Purpose::Shortest(tries)));
-        if let Some(Advice { commands, .. }) = &progress.advice {
-            assert_eq!(commands.len(), written, "{id}: {commands:?}");
-            assert_eq!(attempt(&run, commands).1, TaskState::Solved, "{id}");
-        }
-        // It is the best, too, if there is none with one move fewer.
-        if progress.advice.is_none() && progress.depth + 1 != written {
-            open.push(id);
-        }
-    }
-    // The first two take six moves, and the last cannot be won.
-    assert_eq!(open, ["ballot-reused", "old-term-commit", "raft"]);
-}
-
-#[test]
-fn sketch_has_the_steps_of_its_move() {
-    for (id, saved) in levels() {
-        let system = synod_catalog::find(&saved.system).unwrap().system;
-        let (mut run, script) = Run::<Cluster>::open(system, &saved).unwrap();
-        let mut events = Vec::new();
-        while run.step(&script, World::<Cluster>::TIME_MAX, &mut events).is_some() {}
-        let sketcher = Sketcher::new(run.world().config());
-        for command in tasks::solution(&saved) {
-            let (position, at) = (Position::of(&run), run.world().now());
-            let planned = |text: &str| Some(plan_move(position, at, text).ok()?.planned.steps);
-            for text in [command, "wait", "wait heard by nobody", "timeout s3"] {
-                assert!(sketcher.steps(position, at, text) == planned(text), "{id}: {text}");
-            }
-            let steps = match planned(command) {
-                Some(steps) => steps,
-                None => vec![Step { at, choice: plain_choice(run.world(), command).unwrap() }],
-            };
-            for step in steps {
-                run.apply(&script, step, &mut events).unwrap();
-            }
-        }
-    }
-}
-
-#[test]
 fn hint_does_not_depend_on_slices() {
     for (id, moves) in [
         ("second-vote", &[][..]),
@@ -229,31 +176,6 @@ fn played_moves_become_a_challenge() {
     let has_solution = |deck: &Deck| run_format::deck::write(deck).contains("solution = ");
     assert!(has_solution(&deck) && !has_solution(&audience::copy(&deck, SpeakerNotes::Omitted)));
     assert!(has_solution(&audience::copy(&CHALLENGES.deck(), SpeakerNotes::Omitted)));
-}
-
-#[test]
-#[ignore = "slow: searches four moves deep"]
-fn search_answers_whether_an_event_can_happen() {
-    let ask = |simulation: &Simulation, condition: &str, tries| {
-        let draft = Draft {
-            start: simulation.interventions().len(),
-            condition: condition.to_owned(),
-            ..Draft::default()
-        };
-        search(&challenges::from_moves(simulation, &draft).unwrap(), Purpose::Shortest(tries))
-    };
-    let length = |progress: SearchProgress| progress.advice.map(|advice| advice.commands.len());
-    let raft = board(
-        "raft",
-        &[("servers", "3")],
-        &["timeout s1 heard by all", "c1 put x 7 to s1 heard by all without replies"],
-    );
-    let deposed = ask(&raft, "s2 leads, then s1 committed 1", 60_000).advice.unwrap().commands;
-    assert!(matches!(&deposed[..], [_, reply] if reply.contains(">s1#")), "{deposed:?}");
-    let paxos = board("paxos", &[], &[]);
-    assert_eq!(length(ask(&paxos, "a1 accepted pizza, then a1 accepted sushi", 60_000)), Some(4));
-    let never = ask(&paxos, "agreement violated", 1_000);
-    assert!(never.advice.is_none() && never.failure().contains("not within"), "{never:?}");
 }
 
 #[test]

@@ -1,7 +1,9 @@
 //! Moves are real steps, say what came of them, and replay from their links.
 
+mod captions;
 mod figures;
 pub(crate) mod random;
+mod truth;
 
 use playback::{ListedMove, OpensAt, RunEdit, Seek, Simulation};
 use run_format::{Action, ClockMode, SavedRun, Trigger, link};

@@ -29,7 +29,7 @@ fn by_moves(entry: &SystemEntry, bug: &Bug) -> Result<Option<f64>, String> {
     for task in run.script.iter_mut().filter(|action| action.is_task()) {
         task.solution.moves = MOVES.map(str::to_owned).into();
     }
-    let search = Search::new(&SearchRequest::new(&run, Purpose::Shortest(TRIES)))?;
+    let search = Search::new(&SearchRequest::new(&run, Purpose::Author(TRIES)))?;
     let mut is_found = false;
     let milliseconds = wall_milliseconds(|| is_found = search.finish().advice.is_some());
     Ok(is_found.then_some(milliseconds))

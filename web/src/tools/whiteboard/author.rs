@@ -21,12 +21,14 @@ pub(super) const FORM: &str = "goal-form";
 /// The indices of its fields. The hints follow the goal.
 const START: usize = 0;
 const CONDITION: usize = 1;
-const GOAL: usize = 2;
+const THEN: usize = 2;
+const OWN_CONDITION: usize = 3;
+const GOAL: usize = 4;
 
 /// What has been typed.
 #[derive(Default)]
 pub(super) struct Form {
-    fields: [String; 6],
+    fields: [String; 8],
     error: Option<String>,
 }
 
@@ -46,7 +48,6 @@ impl Form {
                     id={format!("goal-field-{field}")}
                     class="field"
                     autocomplete="off"
-                    list={(field == CONDITION).then_some("goal-conditions")}
                     {placeholder}
                     value={self.fields[field].clone()}
                     oninput={send.reform(edit)}
@@ -62,23 +63,37 @@ impl Whiteboard {
         self.form.fields[START].parse().unwrap_or(0).min(self.moves.len())
     }
 
-    /// The condition as it was typed, or else the last violation.
-    fn condition(&self, pane: &Pane) -> String {
+    /// The first goal as it was chosen, or else the last violation.
+    fn first_condition(&self, pane: &Pane) -> String {
         let violated = pane.run.simulation.whiteboard().violated().pop();
         match (self.form.fields[CONDITION].as_str(), violated) {
             ("", Some(invariant)) => Trigger::violation_of(invariant),
-            (typed, _) => typed.to_owned(),
+            (chosen, _) => chosen.to_owned(),
+        }
+    }
+
+    /// What wins. A typed condition takes the place of the chosen ones.
+    fn condition(&self, pane: &Pane) -> String {
+        let (first, then) = (self.first_condition(pane), &self.form.fields[THEN]);
+        match self.form.fields[OWN_CONDITION].trim() {
+            "" if first.is_empty() || then.is_empty() => first,
+            "" => format!("{first}, then {then}"),
+            typed => typed.to_owned(),
         }
     }
 
     fn drafted(&self, pane: &Pane) -> Result<SavedRun, String> {
         let simulation = &pane.run.simulation;
         let first = self.moves.get(self.moves_before_start());
+        let advice = self.search.as_ref().and_then(|search| search.advice.as_ref());
         let draft = Draft {
-            start: first.map_or(simulation.interventions().len(), |made| made.intervention),
+            start: first
+                .and_then(|made| made.intervention)
+                .unwrap_or(simulation.interventions().len()),
             condition: self.condition(pane),
             goal: self.form.fields[GOAL].clone(),
             hints: self.form.fields[GOAL + 1..].to_vec(),
+            found: advice.map_or_default(|advice| advice.commands.clone()),
         };
         challenges::from_moves(simulation, &draft)
     }
@@ -94,6 +109,9 @@ impl Whiteboard {
         let result = match intent {
             AuthorIntent::Edit(field, text) => {
                 self.form.fields[field] = text;
+                if matches!(field, CONDITION | THEN) {
+                    self.form.fields[OWN_CONDITION].clear();
+                }
                 self.search.take_if(|_| field < GOAL);
                 Ok(())
             }
@@ -102,7 +120,7 @@ impl Whiteboard {
                 Ok(())
             }
             AuthorIntent::ToggleSearch => self.drafted(workspace.pane()).map(|run| {
-                self.start_search(&run, Purpose::Shortest(Purpose::MOVES_DEFAULT), fx);
+                self.start_search(&run, Purpose::Author(Purpose::MOVES_DEFAULT), fx);
             }),
             AuthorIntent::PlaySolution => {
                 self.play_solution(workspace, fx);
@@ -163,10 +181,25 @@ impl Whiteboard {
         let send = intent.reform(|sent| Intent::Whiteboard(WhiteboardIntent::Author(sent)));
         let input =
             |field, label: &str, placeholder| self.form.input(field, label, placeholder, &send);
-        let violations =
-            pane.data.frame.invariants.iter().map(|status| Trigger::violation_of(&status.name));
-        let example = Some(self.condition(pane)).filter(|text| !text.is_empty());
-        let example = example.unwrap_or_else(|| "s2 leads, then s1 committed 1".to_owned());
+        let goals = challenges::goals(&pane.run.simulation);
+        let choice = |field: usize, label: &'static str, none: &'static str, chosen: &str| {
+            let option = |goal: &String| {
+                html! { <option value={goal.clone()} selected={goal == chosen}>{ goal.clone() }</option> }
+            };
+            let group = |(label, goals): &(&'static str, Vec<String>)| {
+                html! { <optgroup label={*label}>{ for goals.iter().map(option) }</optgroup> }
+            };
+            let edit = move |event: Event| AuthorIntent::Edit(field, input_value(&event));
+            html! {
+                <label class="form-field wide">
+                    { label }
+                    <select id={format!("goal-field-{field}")} class="field" onchange={send.reform(edit)}>
+                        <option value="" selected={chosen.is_empty()}>{ none }</option>
+                        { for goals.iter().filter(|(_, goals)| !goals.is_empty()).map(group) }
+                    </select>
+                </label>
+            }
+        };
         let hint = |number: usize| input(GOAL + number, &format!("Hint {number}"), String::new());
         let onsubmit = send.reform(|event: SubmitEvent| {
             event.prevent_default();
@@ -182,10 +215,12 @@ impl Whiteboard {
             >
                 <h2 id="goal-title">{ "Set a goal" }</h2>
                 { self.start_field(&send) }
-                { input(CONDITION, "Condition that wins", example) }
-                <datalist id="goal-conditions">
-                    { for violations.map(|value| html! { <option {value} /> }) }
-                </datalist>
+                { choice(CONDITION, "Goal", "Choose…", &self.first_condition(pane)) }
+                { choice(THEN, "And then", "nothing more", &self.form.fields[THEN]) }
+                <details>
+                    <summary>{ "Another condition" }</summary>
+                    { input(OWN_CONDITION, "As a script has it", self.condition(pane)) }
+                </details>
                 <details>
                     <summary>{ "Words for a challenge" }</summary>
                     { input(GOAL, "The goal, as a sentence", String::new()) }
@@ -254,5 +289,5 @@ fn finding(search: &SearchProgress, send: &Callback<AuthorIntent>) -> Html {
 }
 
 pub(super) fn progress_text(search: &SearchProgress) -> String {
-    format!("Looking {} moves ahead… {} are tried.", search.depth + 1, search.tried)
+    format!("Searching… {} moves are tried.", search.tried)
 }

@@ -1,5 +1,6 @@
 //! Reads a stroke as a move: who acts, what it does, and who hears it.
 
+use run_format::verbs::Verb;
 use scene::{Group, Order, Shape};
 use system_api::whiteboard::{Mover, NodeId, NodeSet, Offer};
 use view_model::Sentence;
@@ -33,7 +34,7 @@ impl Drawing {
                 usual_moves(from, pane).into_iter().map(|offer| Draft::new(offer, pane)).collect()
             }
         };
-        let is_timed = pane.run.system.system.spec().whiteboard.is_timed;
+        let is_timed = pane.run.system.system.spec().whiteboard.is_timed();
         let actor = pane.data.frame.scene.actor(stroke.from);
         Self {
             from,
@@ -85,10 +86,9 @@ impl Drawing {
             Some(Visit::Tree) => Some(Shape::Server),
             None => None,
         };
-        let goes_there = |draft: &Draft| match run_format::solution::verb(&draft.offer.command) {
-            "send" | "late" => true,
-            "write" => shape == Some(Shape::Storage),
-            _ => shape != Some(Shape::Storage),
+        let goes_there = |draft: &Draft| match draft.offer.act.verb() {
+            Verb::Send | Verb::Late => true,
+            verb => (verb == Verb::new("write")) == (shape == Some(Shape::Storage)),
         };
         let found = self.candidates.iter().position(goes_there);
         self.chosen = found.unwrap_or(0);

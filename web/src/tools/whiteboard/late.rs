@@ -1,5 +1,6 @@
 //! The list of the late messages, and the button of the dock that opens it.
 
+use run_format::verbs::Verb;
 use system_api::whiteboard::LateMessage;
 use yew::{Callback, Html, html};
 
@@ -51,7 +52,7 @@ impl Whiteboard {
                     <b>{ format!("{from} → {to}") }</b>
                     <span>{ late.label.clone() }</span>
                     { button("Deliver", format!("send {}", late.name)) }
-                    if late.can_copy && pane.run.simulation.script().offers("send copy") {
+                    if late.can_copy && pane.run.simulation.script().allows(&Verb::Copy) {
                         { button("Deliver a copy", format!("send copy of {}", late.name)) }
                     }
                 </li>

@@ -63,7 +63,7 @@ impl Whiteboard {
 fn planned(draft: &Draft, reach: NodeSet, pane: &Pane, intent: &Callback<Intent>) -> Html {
     let layout = &pane.data.layout;
     // Where the servers agree by themselves, the ticks say who takes part and not who is sent to.
-    let is_timed = pane.run.system.system.spec().whiteboard.is_timed;
+    let is_timed = pane.run.system.system.spec().whiteboard.is_timed();
     let tick = |node: &Placement| {
         let id = node.id;
         let is_ticked = draft.hearers.iter().any(|hearer| hearer.0 == id);

@@ -1,5 +1,6 @@
 //! The dock of the whiteboard: the moves of the selected node, and then the choices of one move.
 
+use run_format::verbs::Verb;
 use system_api::whiteboard::{NodeId, Offer};
 use yew::{Callback, Event, FocusEvent, Html, InputEvent, SubmitEvent, classes, html};
 
@@ -63,7 +64,7 @@ impl Whiteboard {
             }
         };
         let node = pane.selected_actor().and_then(|id| pane.data.frame.scene.actor(id));
-        let hint = if pane.run.system.system.spec().whiteboard.is_timed {
+        let hint = if pane.run.system.system.spec().whiteboard.is_timed() {
             "Drag from a client to the service, or select a node."
         } else {
             "Drag from a node through those that hear it, or select one."
@@ -78,7 +79,7 @@ impl Whiteboard {
                 { for self.offers.iter().map(button) }
                 if let Some(node) = node {
                     { faults(NodeId(node.id), pane, intent) }
-                    if self.offers.is_empty() && !pane.run.simulation.script().offers("restart") {
+                    if self.offers.is_empty() && !pane.run.simulation.script().allows(&Verb::new("restart")) {
                         <p class="move-hint">{ "has no move now." }</p>
                     }
                 }
@@ -90,19 +91,21 @@ impl Whiteboard {
 /// The faults that concern a node on the whiteboard. Cuts are left out, because the hearers do that.
 fn faults(node: NodeId, pane: &Pane, intent: &Callback<Intent>) -> Html {
     let world = pane.run.simulation.whiteboard().world();
-    let is_timed = world.config().system.spec().whiteboard.is_timed;
+    let is_timed = world.config().system.spec().whiteboard.is_timed();
     let mut verbs = if is_timed { vec!["crash", "pause"] } else { vec!["crash"] };
     // Whatever is broken can be repaired here.
     let actions = &pane.data.actions;
     verbs.extend(actions.iter().filter(|action| action.active).map(|action| action.verb.as_str()));
     let script = pane.run.simulation.script();
     verbs.retain(|verb| {
-        script.offers(verb)
-            || *verb == "crash" && world.process(node).is_none() && script.offers("restart")
+        script.allows(&Verb::new(verb))
+            || *verb == "crash"
+                && world.process(node).is_none()
+                && script.allows(&Verb::new("restart"))
     });
     let is_at_rest = pane.run.simulation.whiteboard().open_move_us().is_none();
     let is_writing = is_at_rest
-        && script.offers("power")
+        && script.allows(&Verb::new("power"))
         && world.host(node).is_some_and(|host| host.syncing.is_some());
     let power_off =
         Intent::Fault(FaultIntent::Intervene(format!("power off {}", world.name(node))));
@@ -121,7 +124,7 @@ fn faults(node: NodeId, pane: &Pane, intent: &Callback<Intent>) -> Html {
                 </button>
             }
             // A drag from a node is a move here, so it cannot take the node across a partition.
-            if pane.data.layout.partition.is_divided() && script.offers("partition") {
+            if pane.data.layout.partition.is_divided() && script.allows(&Verb::new("partition")) {
                 <button
                     type="button"
                     id="move-across"
@@ -132,7 +135,7 @@ fn faults(node: NodeId, pane: &Pane, intent: &Callback<Intent>) -> Html {
                 </button>
             }
             // A challenge that lists its moves has no others.
-            if script.offers("isolate") {
+            if script.allows(&Verb::new("isolate")) {
                 <button
                     type="button"
                     id="do-menu"
@@ -159,9 +162,7 @@ impl Draft {
         };
         let replies = ("Hold replies", self.options.holds_replies);
         let disks = ("Hold fsync", self.options.holds_disks);
-        let offers = |ending: &str| {
-            pane.run.simulation.script().offers(&format!("{} {ending}", self.offer.command))
-        };
+        let script = pane.run.simulation.script();
         html! {
             <form class="move-draft" {onsubmit}>
                 <b class="move-node">{ self.offer.label.clone() }</b>
@@ -193,10 +194,10 @@ impl Draft {
                 </button>
                 if !self.is_wait() {
                     <div class="move-options" role="group" aria-label="What is left undone">
-                        if offers("without replies") {
+                        if script.allows(&Verb::WithoutReplies) {
                             { tick(replies, WhiteboardIntent::HoldReplies, send) }
                         }
-                        if offers("before fsync") {
+                        if script.allows(&Verb::BeforeFsync) {
                             { tick(disks, WhiteboardIntent::HoldDisks, send) }
                         }
                     </div>

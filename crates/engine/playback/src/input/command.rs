@@ -2,12 +2,13 @@
 
 use protocol::Micros;
 use run_format::check::{ACTIONS_MAX, validate_intervention};
+use run_format::verbs::{AllowedMoves, Verb};
 use sim::{Step, World};
-use system_api::whiteboard::{PlannedMove, Position, plan_move};
+use system_api::whiteboard::{Position, plan_text, stored_text};
 use system_api::{
     Cluster, Node, ParsedCommand, command_text, is_move, plain_choice, read_commands,
 };
-use verify::{ActionError, Run, SystemUnderTest};
+use verify::{ActionError, PlannedMove, Run, SystemUnderTest};
 
 use crate::input::error::Refused;
 
@@ -28,6 +29,22 @@ pub(crate) struct Command {
 }
 
 impl Command {
+    /// The command that makes a planned move.
+    pub(crate) fn of_move(world: &World<Cluster>, planned: &PlannedMove<Cluster>) -> Self {
+        let ParsedCommand::Move(made) = &planned.command else {
+            unreachable!("a planned move has been parsed")
+        };
+        Self { parsed: planned.command.clone(), text: stored_text(world.config(), made) }
+    }
+
+    /// Whether a task with these moves lets the reader enter it.
+    pub(crate) fn is_allowed(&self, allowed: &AllowedMoves) -> bool {
+        if let ParsedCommand::Move(made) = &self.parsed {
+            return made.verbs().all(|verb| allowed.allows(&verb));
+        }
+        allowed.allows(&Verb::of_command(&self.text))
+    }
+
     /// The commands in a text, if all of them are possible one after the other from this time on.
     pub(crate) fn read_all(
         run: &Run<Cluster>,
@@ -67,10 +84,8 @@ impl Command {
     ) -> Result<(Self, Vec<Step<Node>>), String> {
         let world = position.world;
         let (command, steps) = if is_move(world, line) {
-            let PlannedMove { text, planned } =
-                plan_move(position, at, line).map_err(ActionError::into_reason)?;
-            let parsed = ParsedCommand::Move(text.clone());
-            (Self { parsed, text }, planned.steps)
+            let planned = plan_text(position, at, line).map_err(ActionError::into_reason)?;
+            (Self::of_move(world, &planned), planned.steps)
         } else {
             let choice = plain_choice(world, line).map_err(ActionError::into_reason)?;
             world.check_at(at, &choice).map_err(|error| error.to_string())?;

@@ -1,10 +1,13 @@
 //! What was done on the whiteboard: the moves, and the commands between them, such as a crash.
 
+use protocol::NodeSet;
 use sim::{Choice, Sentence, Step, World};
-use system_api::{Cluster, Node};
-use verify::Run;
+use system_api::whiteboard::{Act, Hearers, Move};
+use system_api::{Cluster, Node, ParsedCommand, command_text};
+use verify::{Audience, Run};
 use view_model::Narration;
 
+use crate::input::command::Command;
 use crate::observe::replay::Moment;
 use crate::wording::interventions;
 
@@ -14,6 +17,13 @@ pub(crate) struct MadeMove {
     pub(crate) first: Moment,
     /// The same for its last step.
     pub(crate) last: Moment,
+    /// Its text, with nodes in place of its roles.
+    pub(crate) command: String,
+    /// The nodes that this text names.
+    pub(crate) named: NamedNodes,
+    pub(crate) audience: Audience,
+    /// Who does what, without a full stop.
+    pub(crate) action: Sentence,
     /// Its caption while it plays.
     pub(crate) act: Sentence,
     /// Its caption afterwards.
@@ -23,6 +33,36 @@ pub(crate) struct MadeMove {
     pub(crate) kind: MoveKind,
     /// Its index among the interventions, if the user has made it and not the script.
     pub(crate) intervention: Option<usize>,
+}
+
+/// The nodes that a command treats in a way of their own.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct NamedNodes {
+    /// Each of these has a part that no other has.
+    pub(crate) actors: NodeSet,
+    pub(crate) hearers: NodeSet,
+}
+
+impl NamedNodes {
+    pub(crate) fn of_move(world: &World<Cluster>, made: &Move) -> Self {
+        let actors = match &made.act {
+            Act::Command { text, .. } => Self::of_text(world, text).actors,
+            Act::Timeout(node) | Act::WaitForExpiry(node) => [*node].into_iter().collect(),
+            Act::Send { sender, .. } => sender.iter().copied().collect(),
+            Act::Late { id, .. } => [id.from(), id.to()].into_iter().collect(),
+            Act::Wait => NodeSet::default(),
+        };
+        let hearers =
+            if let Hearers::Only(nodes) = made.hearers { nodes } else { NodeSet::default() };
+        Self { actors, hearers }
+    }
+
+    /// For a command without roles, or a condition.
+    pub(crate) fn of_text(world: &World<Cluster>, text: &str) -> Self {
+        let words = text.split(|sign: char| !sign.is_alphanumeric());
+        let actors = words.filter_map(|word| world.config().roster.node(word)).collect();
+        Self { actors, hearers: NodeSet::default() }
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -46,7 +86,9 @@ impl MoveLog {
         let first = Moment { step: run.world().steps(), at: step.at };
         match run.last_move() {
             Some((planned, 1)) => {
-                let story = planned.story.clone();
+                let caption = planned.caption.clone();
+                let Command { parsed, text } = Command::of_move(run.world(), planned);
+                let ParsedCommand::Move(made) = parsed else { return };
                 let has_request = has_request(run.world(), &planned.steps);
                 self.0.push(MadeMove {
                     first,
@@ -54,12 +96,16 @@ impl MoveLog {
                         step: first.step - 1 + planned.steps.len() as u64,
                         at: planned.span().1,
                     },
-                    act: story.act,
+                    command: text,
+                    named: NamedNodes::of_move(run.world(), &made),
+                    audience: planned.audience.clone(),
+                    action: caption.action,
+                    act: caption.act,
                     narration: Narration {
-                        detail: story.detail,
-                        ..Narration::new(story.summary, "")
+                        detail: caption.detail,
+                        ..Narration::new(caption.summary, "")
                     },
-                    key_step: story.key_step,
+                    key_step: caption.key_step,
                     kind: if has_request { MoveKind::Request } else { MoveKind::Other },
                     intervention,
                 });
@@ -69,9 +115,15 @@ impl MoveLog {
                 let narration = interventions::narration(run, &[&step.choice]);
                 let is_opening =
                     matches!(&step.choice, Choice::Fault(fault) if fault.is_change_of_mode());
+                let command = command_text(run.world().config(), &step.choice);
+                let named = NamedNodes::of_text(run.world(), &command);
                 self.0.push(MadeMove {
                     first,
                     last: first,
+                    command,
+                    named,
+                    audience: Audience { actors: named.actors, ..Audience::default() },
+                    action: narration.headline.trim_end_matches('.').into(),
                     act: narration.headline.clone(),
                     narration,
                     key_step: None,

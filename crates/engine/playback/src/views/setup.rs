@@ -7,6 +7,7 @@ use run_format::{Action, Detail, Focus, Presentation, SavedRun, Trigger};
 use sim::{Fault, World};
 use system_api::{
     Cluster, action_warning, condition_obstacle, condition_warning, read_commands, surprises,
+    unknown_move,
 };
 use view_model::{SettingForm, SettingKind, Warning, WarningKind};
 
@@ -112,6 +113,10 @@ impl<'a> RunSetup<'a> {
             };
             let reasons = in_condition.into_iter().chain(in_command(action.command()));
             let reasons = reasons.chain(self.unknown_node(&action.presentation));
+            let in_moves =
+                action.solution.moves.iter().filter_map(|word| unknown_move(world, word));
+            let reasons =
+                reasons.chain(in_moves.map(|reason| (WarningKind::RefusedAction, reason)));
             found.extend(reasons.map(|reason| (format!("Action {number}"), reason)));
         }
         let in_run = self.unknown_node(&self.saved.presentation);

@@ -3,22 +3,28 @@
 use protocol::NodeId;
 use scene::ActorId;
 use sim::{Sentence, World};
-use system_api::whiteboard::{self, LateMessage, Offer, Position};
+use system_api::whiteboard::{self, Audience, Detail, LateMessage, Offer, Position};
 use system_api::{Cluster, Playground};
 
 use crate::story::script::ScriptProgress;
 use crate::timeline::Timeline;
 use crate::timeline::moves::{MadeMove, MoveKind};
 
-/// A move of the user, or another command of theirs on the whiteboard.
+/// A move, or another command on the whiteboard.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ListedMove {
+    /// Its text, with nodes in place of its roles.
+    pub command: String,
+    /// Who does what, without the hearers and a full stop.
+    pub action: Sentence,
+    /// Who has made it, and who has heard it.
+    pub audience: Audience,
     /// What it has done, or while it plays what it sets out to do.
     pub summary: Sentence,
     /// The refusals that it has met. It may be empty.
     pub detail: Sentence,
-    /// Its index among the interventions.
-    pub intervention: usize,
+    /// Its index among the interventions. `None` if the script has made it.
+    pub intervention: Option<usize>,
     /// The number of its first and of its last step.
     pub first_step: u64,
     /// See [`Self::first_step`].
@@ -27,11 +33,11 @@ pub struct ListedMove {
 
 /// The whiteboard of a run, at the playhead.
 #[derive(Clone, Copy)]
-pub struct Whiteboard<'a> {
+pub struct WhiteboardView<'a> {
     timeline: &'a Timeline,
 }
 
-impl<'a> Whiteboard<'a> {
+impl<'a> WhiteboardView<'a> {
     pub(crate) const fn of(timeline: &'a Timeline) -> Self {
         Self { timeline }
     }
@@ -61,27 +67,46 @@ impl<'a> Whiteboard<'a> {
 
     /// The user's moves, also those after the playhead.
     pub fn moves(self) -> Vec<ListedMove> {
+        self.made().filter(|made| made.intervention.is_some()).map(|made| self.list(made)).collect()
+    }
+
+    /// The same with those of the script, as far as the run has been played.
+    pub fn history(self) -> Vec<ListedMove> {
+        self.made().map(|made| self.list(made)).collect()
+    }
+
+    /// The move that is playing, or else the last one before the playhead.
+    pub fn last_move(self) -> Option<ListedMove> {
+        let last = self.timeline.history().moves.at(self.world().steps())?;
+        (last.kind != MoveKind::Opening && self.world().is_whiteboard()).then(|| self.list(last))
+    }
+
+    fn made(self) -> impl Iterator<Item = &'a MadeMove> {
+        self.timeline.history().moves.0.iter().filter(|made| made.kind != MoveKind::Opening)
+    }
+
+    fn list(self, made: &MadeMove) -> ListedMove {
         let steps = self.world().steps();
-        let list = |made: &MadeMove| {
-            let has_begun = made.first.step <= steps;
-            let caption = made.caption(if has_begun { steps } else { made.last.step });
-            Some(ListedMove {
-                summary: caption.headline,
-                detail: caption.detail,
-                intervention: made.intervention.filter(|_| made.kind != MoveKind::Opening)?,
-                first_step: made.first.step,
-                last_step: made.last.step,
-            })
-        };
-        self.timeline.history().moves.0.iter().filter_map(list).collect()
+        let has_begun = made.first.step <= steps;
+        let caption = made.caption(if has_begun { steps } else { made.last.step });
+        ListedMove {
+            command: made.command.clone(),
+            action: made.action.clone(),
+            audience: made.audience.clone(),
+            summary: caption.headline,
+            detail: caption.detail,
+            intervention: made.intervention,
+            first_step: made.first.step,
+            last_step: made.last.step,
+        }
     }
 
     /// What a command would do next, without its result.
     pub fn describe(self, command: &str) -> Sentence {
         let plan =
-            |position: Position<'_>| whiteboard::plan_move(position, position.world.now(), command);
+            |position: Position<'_>| whiteboard::plan_text(position, position.world.now(), command);
         match run_format::may_be_move(command).then(|| self.at_rest(plan)) {
-            Some(Ok(planned)) => planned.planned.story.act,
+            Some(Ok(planned)) => planned.caption.act,
             Some(Err(_)) | None => Sentence::from(command).finished(),
         }
     }
@@ -100,25 +125,36 @@ impl<'a> Whiteboard<'a> {
         Some(&violation.message)
     }
 
-    /// What the field of a request offers. Each gets another value, so the picture tells them apart.
-    pub fn example(self) -> &'static str {
-        example(self.world(), self.requests())
+    /// What the field of a request offers. It has a value that no earlier request has had, so the
+    /// picture tells them apart.
+    pub fn example(self) -> String {
+        example(self.world(), self.next_example())
     }
 
-    /// The number of moves up to the playhead that were requests.
-    pub(crate) fn requests(self) -> usize {
-        let made = self.timeline.history().moves.0.iter();
-        made.filter(|made| {
+    /// The number of that [`example`].
+    pub(crate) fn next_example(self) -> usize {
+        let is_request = |made: &&MadeMove| {
             made.kind == MoveKind::Request && made.first.step <= self.world().steps()
-        })
-        .count()
+        };
+        let requests: Vec<&MadeMove> = self.made().filter(is_request).collect();
+        let is_used = |number: usize| {
+            let example = example(self.world(), number);
+            let value = example.rsplit(' ').next();
+            requests.iter().any(|made| made.command.split(' ').any(|word| Some(word) == value))
+        };
+        let mut number = requests.len();
+        while is_used(number) {
+            number += 1;
+        }
+        number
     }
 
     /// The moves of a node, or without one those of the whole cluster, once the open move has ended.
     pub fn offers(self, node: Option<ActorId>) -> Vec<Offer> {
-        let is_wanted = |command: &str| ScriptProgress::of(self.timeline).offers(command);
+        let (allowed, example) =
+            (ScriptProgress::of(self.timeline).allowed_moves(), self.example());
         self.at_rest(|position| {
-            whiteboard::offers(position, node.map(NodeId), self.example(), &is_wanted)
+            whiteboard::offers(position, node.map(NodeId), &example, &allowed, Detail::Caption)
         })
     }
 
@@ -135,8 +171,15 @@ impl<'a> Whiteboard<'a> {
     }
 }
 
-/// The value of the request that follows this many others.
-pub(crate) fn example(world: &World<Cluster>, requests: usize) -> &'static str {
+/// The value of the request with this number. After the playground's own examples, a number at their
+/// end counts on, and a word gets one.
+pub(crate) fn example(world: &World<Cluster>, number: usize) -> String {
     let examples = world.config().system.spec().playground.unwrap_or(&Playground::PLAIN).examples;
-    examples[requests % examples.len()]
+    let (round, example) = (number / examples.len(), examples[number % examples.len()]);
+    let stem = example.trim_end_matches(|last: char| last.is_ascii_digit());
+    match example[stem.len()..].parse::<usize>() {
+        _ if round == 0 => example.to_owned(),
+        Ok(value) => format!("{stem}{}", value + round * examples.len()),
+        Err(_) => format!("{stem}{}", round + 1),
+    }
 }

@@ -265,7 +265,7 @@ impl<'a> Sentences<'a> {
                 sentence!(self.world, "The faults on the link between {} are healed.", link)
             }
             Fault::StopClock => "From now on, each step is chosen, in any order.".into(),
-            Fault::Whiteboard => "The clock stands still. Select a node to make a move.".into(),
+            Fault::Whiteboard => "The clock stands still.".into(),
             Fault::Live => "The clock runs again.".into(),
             Fault::RunClock => "From now on, everything happens on time again.".into(),
             Fault::HealAll => "All partitions and cut links are healed.".into(),

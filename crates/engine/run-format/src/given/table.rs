@@ -183,9 +183,14 @@ impl Table {
         if self.has_gap_below_index(text) {
             reader.ask(line, format!("Is this the log “{stored}”? {EMPTY_CELL}"));
         } else if is_bare_list || may_be_index {
+            let spaces = if may_be_index && stored.len() > 1 {
+                ", and put spaces between the terms"
+            } else {
+                ""
+            };
             reader.ask(
                 line,
-                format!("Is this one server, with “{stored}”? Begin each line like “s1:”"),
+                format!("Is this one server, with “{stored}”? Begin each line like “s1:”{spaces}"),
             );
         }
         let words = words.into_iter().map(str::to_owned).collect();

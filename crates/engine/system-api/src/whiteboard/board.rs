@@ -6,18 +6,41 @@ use protocol::{Micros, NodeId, NodeSet};
 use sim::{Choice, Event, Fault, PacketId, PacketState, Sentence, Step, World};
 use verify::{ActionError, Flight};
 
-use super::story::{self, Teller};
+use super::caption::{self, CaptionBuilder};
 use super::syntax::Options;
-use super::{Mover, Position, Whiteboard};
+use super::timed::Timed;
+use super::untimed::Untimed;
+use super::{Mover, Position, WhiteboardSpec};
 use crate::{Cluster, Node};
 
-/// The most steps of a move. A wait has far more than any other, most of them heartbeats.
+/// The most steps of a move, apart from those of a wait.
 const STEPS_MAX: usize = 2_000;
-const WAIT_STEPS_MAX: usize = 30_000;
-/// The longest wait. The slowest timeout of any system's defaults is a lease of 90 s and its eviction.
-pub(super) const WAIT_MAX: Micros = Micros(180_000_000);
-/// How long a wait lasts in which nothing happens. That is enough to show that a client is stuck.
-pub(super) const QUIET_WAIT: Micros = Micros(5_000_000);
+
+/// What differs between the systems in which time passes during a move, and the others.
+pub(super) trait Scheduler {
+    /// The index of the phase of a message. `None` for a reply, or for routine traffic.
+    fn phase_of(&self, board: &Board<'_>, id: PacketId) -> Option<usize>;
+    /// Whether the move delivers a new message of no phase.
+    fn delivers_unphased(&self, board: &Board<'_>, id: PacketId) -> bool;
+    /// Whether the move goes on with more announcements of its phase, once the first have arrived.
+    fn has_retries(&self, board: &Board<'_>) -> bool;
+    /// Whether the fsync of a hearer may finish.
+    fn finishes_fsync(&self, board: &Board<'_>, node: NodeId) -> bool;
+    /// The timer that expires next by itself.
+    fn next_timer(&self, board: &Board<'_>) -> Option<Step<Node>>;
+    /// Takes along the messages in flight that go their way in every move, and those that are ahead
+    /// of what this node is about to send or get.
+    fn enqueue_traffic(&self, board: &mut Board<'_>, actor: Option<NodeId>);
+    /// Of the times at which a node has sent its waiting announcements, that of those to send next.
+    fn next_to_send(&self, times: &[Micros]) -> Option<Micros>;
+    /// Plays a move that begins with a command of a client.
+    fn request(
+        &self,
+        board: &mut Board<'_>,
+        client: NodeId,
+        choice: &Choice<Node>,
+    ) -> Result<(), ActionError>;
+}
 
 /// Which announcements a move takes along as they are sent.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -29,63 +52,76 @@ pub(super) enum Announcing {
     Nothing,
 }
 
-/// How much is worked out of a move besides its steps.
-#[derive(Clone, Copy)]
-pub(super) struct Effort<'a> {
-    /// The lines that its notes are looked up in: see [`Whiteboard::sentences`].
-    pub(super) sentences: &'a str,
-    /// How far a wait looks ahead.
-    pub(super) wait_max: Micros,
+/// How much is worked out of a move.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Detail {
+    /// Only its steps, as a search needs them.
+    Steps,
+    /// Also its caption.
+    Caption,
 }
 
-impl Effort<'_> {
-    /// All that people see of a move.
-    pub(super) fn full(world: &World<Cluster>) -> Self {
-        Self { sentences: world.config().system.spec().whiteboard.sentences, wait_max: WAIT_MAX }
-    }
+/// How far a client's request has come, in a move that is made by the server which gets it.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum RequestStage {
+    /// The move has no such request.
+    None,
+    /// The next message is the request.
+    Awaited,
+    Sent,
 }
 
 /// A move in the making.
 pub(super) struct Board<'a> {
+    /// The state before the move.
+    pub(super) position: Position<'a>,
     pub(super) world: World<Cluster>,
-    pub(super) spec: &'static Whiteboard,
-    pub(super) teller: Teller<'a>,
+    pub(super) spec: &'static WhiteboardSpec,
+    pub(super) scheduler: &'static dyn Scheduler,
+    pub(super) captions: CaptionBuilder<'a>,
     pub(super) steps: Vec<Step<Node>>,
     pub(super) flights: Vec<Flight>,
     pub(super) start: Micros,
     /// The nodes whose move it is.
     pub(super) actors: NodeSet,
-    /// The nodes that are to hear it, those to which it has sent something, and those that got it.
+    /// The nodes that are to hear it.
     pub(super) hearers: NodeSet,
+    /// Those for which it has delivered an announcement. The network may have lost it.
     pub(super) addressed: NodeSet,
+    /// Those that have got an announcement.
     pub(super) heard: NodeSet,
+    /// Those that have got a message which an actor has sent during the move.
+    pub(super) heard_news: NodeSet,
+    /// The nodes that have made a step in it.
+    pub(super) involved: NodeSet,
     pub(super) options: Options,
     pub(super) announcing: Announcing,
-    /// Whether the actor is yet to be found: it is the server to which a client sends its request.
-    pub(super) awaits_request: bool,
+    pub(super) request: RequestStage,
     /// The words for the first announcement that it has delivered.
     pub(super) first_announcement: Option<Sentence>,
     /// The last entry that a hearer may store.
     pub(super) up_to: Option<u64>,
+    /// See [`WhiteboardSpec::is_attempt`].
+    pub(super) has_attempt: bool,
     /// Whether a new announcement has had to wait.
     pub(super) has_held_back: bool,
     /// What its second line says, if it has reached a limit.
     pub(super) remark: Option<String>,
-    wait_max: Micros,
     /// The messages that it will deliver.
-    queue: Vec<PacketId>,
-    /// The nodes that have made a step in it.
-    involved: NodeSet,
-    events: Vec<Event<Node>>,
+    pub(super) queue: Vec<PacketId>,
+    /// The events of its last step.
+    pub(super) events: Vec<Event<Node>>,
 }
 
 impl<'a> Board<'a> {
-    pub(super) fn new(position: Position<'a>, start: Micros, effort: Effort<'a>) -> Self {
-        let world = position.world;
+    pub(super) fn new(position: Position<'a>, start: Micros, detail: Detail) -> Self {
+        let spec = position.world.config().system.spec().whiteboard;
         Self {
-            world: world.clone(),
-            spec: world.config().system.spec().whiteboard,
-            teller: Teller::new(position, effort.sentences),
+            position,
+            world: position.world.clone(),
+            spec,
+            scheduler: if spec.is_timed() { &Timed } else { &Untimed },
+            captions: CaptionBuilder::new(position, detail),
             steps: Vec::new(),
             flights: Vec::new(),
             start,
@@ -93,21 +129,22 @@ impl<'a> Board<'a> {
             hearers: NodeSet::default(),
             addressed: NodeSet::default(),
             heard: NodeSet::default(),
+            heard_news: NodeSet::default(),
+            involved: NodeSet::default(),
             options: Options::default(),
             announcing: Announcing::Nothing,
-            awaits_request: false,
+            request: RequestStage::None,
             first_announcement: None,
             up_to: None,
+            has_attempt: false,
             has_held_back: false,
             remark: None,
-            wait_max: effort.wait_max.max(QUIET_WAIT),
             queue: Vec::new(),
-            involved: NodeSet::default(),
             events: Vec::new(),
         }
     }
 
-    fn now(&self) -> Micros {
+    pub(super) fn now(&self) -> Micros {
         self.world.now().max(self.start)
     }
 
@@ -121,12 +158,6 @@ impl<'a> Board<'a> {
         self.make(Step { at: self.now(), choice })
     }
 
-    /// The messages that the last step has sent.
-    pub(super) fn just_sent(&self) -> Vec<PacketId> {
-        let sent = |event: &Event<Node>| if let Event::Sent(id) = event { Some(*id) } else { None };
-        self.events.iter().filter_map(sent).collect()
-    }
-
     fn apply(&mut self, step: Step<Node>) -> Result<(), ActionError> {
         self.events.clear();
         let result = self.world.apply(&step, &mut self.events);
@@ -136,20 +167,34 @@ impl<'a> Board<'a> {
     }
 
     fn make(&mut self, step: Step<Node>) -> Result<(), ActionError> {
-        self.involved = self.involved.union(step.choice.node().into_iter().collect());
+        if let Some(node) = step.choice.node() {
+            self.involved.insert(node);
+        }
         self.apply(step)?;
-        self.teller.observe(&self.world, &self.events);
-        for id in self.just_sent() {
-            if std::mem::take(&mut self.awaits_request) {
-                self.actors.insert(id.to());
-            }
-            if self.takes_along(id) {
-                self.queue.push(id);
-            } else {
-                self.has_held_back |= self.phase_of(id).is_some() && self.takes_part(id.from());
+        let events = std::mem::take(&mut self.events);
+        for event in &events {
+            if let Event::Note { node, note } = event {
+                self.has_attempt |= (self.spec.is_attempt)(note);
+                self.captions.observe(&self.world, *node, note);
+            } else if let Event::Sent(id) = event {
+                self.sort_new_message(*id);
             }
         }
+        self.events = events;
         Ok(())
+    }
+
+    /// Decides whether a message that has just been sent belongs to the move, or is late.
+    fn sort_new_message(&mut self, id: PacketId) {
+        if self.request == RequestStage::Awaited {
+            self.request = RequestStage::Sent;
+            self.actors.insert(id.to());
+        }
+        if self.takes_along(id) {
+            self.queue.push(id);
+        } else if self.phase_of(id).is_some() && self.takes_part(id.from()) {
+            self.has_held_back = true;
+        }
     }
 
     /// Lets the move deliver a message that has waited.
@@ -166,23 +211,15 @@ impl<'a> Board<'a> {
         if self.steps.is_empty() { self.prepare(Fault::Whiteboard.into()) } else { Ok(()) }
     }
 
-    /// In a timed system, the routine messages among those who take part go on their way.
-    pub(super) fn enqueue_routine(&mut self) {
-        let ids: Vec<PacketId> = self.world.packets().map(|(id, _)| id).collect();
-        for id in ids {
-            if self.phase_of(id).is_none() && self.is_routine_delivered(id) {
-                self.enqueue(id);
-            }
-        }
+    /// See [`Scheduler::phase_of`].
+    pub(super) fn phase_of(&self, id: PacketId) -> Option<usize> {
+        self.scheduler.phase_of(self, id)
     }
 
-    /// The index of the phase of a message. `None` for a reply.
-    pub(super) fn phase_of(&self, id: PacketId) -> Option<usize> {
-        if self.spec.phases.is_empty() && !self.spec.is_timed {
-            let is_reply = self.actors.contains(id.to()) || self.has_client(id);
-            return (!is_reply).then_some(0);
-        }
-        phase_of(&self.world, id)
+    /// The announcements in flight that pass a test, oldest first on each link.
+    pub(super) fn waiting(&self, is_wanted: impl Fn(PacketId) -> bool) -> Vec<PacketId> {
+        let ids = self.world.packets().map(|(id, _)| id);
+        ids.filter(|id| is_wanted(*id) && self.phase_of(*id).is_some()).collect()
     }
 
     /// Whether the announcements of this phase are those of the move.
@@ -190,68 +227,35 @@ impl<'a> Board<'a> {
         self.announcing == Announcing::Phase(phase)
     }
 
-    fn has_client(&self, id: PacketId) -> bool {
-        let roster = &self.world.config().roster;
-        roster.is_client(id.from()) || roster.is_client(id.to())
-    }
-
-    fn takes_part(&self, node: NodeId) -> bool {
+    pub(super) fn takes_part(&self, node: NodeId) -> bool {
         self.actors.contains(node) || self.hearers.contains(node)
     }
 
-    /// Whether a message that has just been sent belongs to the move.
     fn takes_along(&mut self, id: PacketId) -> bool {
         let Some(phase) = self.phase_of(id) else {
-            return if self.spec.is_timed {
-                self.is_routine_delivered(id)
-            } else {
-                self.is_reply_delivered(id)
-            };
+            return self.scheduler.delivers_unphased(self, id);
         };
         if self.announcing == Announcing::FirstPhase && self.actors.contains(id.from()) {
             self.announcing = Announcing::Phase(phase);
         }
         // A notification for the actor is on the same stream as the reply to its request.
         let is_notification =
-            self.spec.phases.get(phase).is_some_and(|it| it.mover == Mover::Receiver);
+            self.spec.phases.get(phase).is_some_and(|phase| phase.mover == Mover::Receiver);
         if is_notification && self.actors.contains(id.to()) {
-            return self.is_routine_delivered(id);
+            return self.scheduler.delivers_unphased(self, id);
         }
-        // Only a named phase of servers has retries. A client's next request is a move of its own.
-        let has_retries = !self.spec.is_timed && !self.spec.phases.is_empty();
+        let is_first = self.addressed.is_empty() && self.actors.contains(id.from());
         self.is_announcing(phase)
-            && (has_retries || self.addressed.is_empty() && self.actors.contains(id.from()))
+            && (is_first || self.scheduler.has_retries(self))
             && self.takes_part(id.to())
-    }
-
-    fn is_routine_delivered(&self, id: PacketId) -> bool {
-        let is_held = self.options.holds_replies && self.actors.contains(id.to());
-        self.takes_part(id.from()) && self.takes_part(id.to()) && !is_held
-    }
-
-    fn is_reply_delivered(&self, id: PacketId) -> bool {
-        let roster = &self.world.config().roster;
-        let is_from_hearer = !self.actors.contains(id.from()) && !roster.is_client(id.from());
-        if is_from_hearer && self.options.holds_replies {
-            return false;
-        }
-        let prefix = roster.group(id.to()).map(|group| group.prefix);
-        self.actors.contains(id.to())
-            || self.has_client(id)
-            || prefix == self.spec.listeners
-            // A node that is an acceptor and a learner too counts the replies of the other hearers.
-            || self.hearers.contains(id.to()) && self.is_addressed(id.to())
-    }
-
-    fn is_addressed(&self, node: NodeId) -> bool {
-        let is_announced = |id: &PacketId| id.to() == node && self.phase_of(*id).is_some();
-        self.addressed.contains(node) || self.queue.iter().any(is_announced)
     }
 
     /// Whether a message would give its receiver more of the log than the move sends.
     pub(super) fn exceeds_limit(&self, id: PacketId) -> Result<bool, ActionError> {
-        let entries = self.spec.log.and_then(|log| (log.added)(&self.world, id));
-        let (Some(limit), Some(entries)) = (self.up_to, entries) else { return Ok(false) };
+        let Some(limit) = self.up_to else { return Ok(false) };
+        let Some(entries) = self.spec.log.and_then(|log| (log.added)(&self.world, id)) else {
+            return Ok(false);
+        };
         let (first, last) = entries.into_inner();
         if first <= limit && limit < last {
             return Err(ActionError::Invalid(format!(
@@ -259,47 +263,26 @@ impl<'a> Board<'a> {
                  Send it whole, or start over, which gives one entry in a message"
             )));
         }
-        Ok(limit < first)
+        Ok(first > limit)
     }
 
     /// Plays until the move has nothing left to deliver or to write.
     pub(super) fn settle(&mut self) -> Result<(), ActionError> {
         let last = self.steps.len() + STEPS_MAX;
         while let Some(step) = self.next_input() {
-            if last <= self.steps.len() {
+            if self.steps.len() >= last {
                 self.remark =
                     Some(format!("It does not come to rest, so it stops after {STEPS_MAX} steps."));
                 break;
             }
-            let timer = self.next_timer().filter(|timer| timer.at < step.at);
+            let timer = self.scheduler.next_timer(self).filter(|timer| timer.at < step.at);
             self.play(timer.unwrap_or(step))?;
         }
         Ok(())
     }
 
-    /// Lets time pass until there is a result, or a node has something new to announce. Returns
-    /// false if there is neither within the limits.
-    pub(super) fn wait(&mut self) -> Result<bool, ActionError> {
-        while !self.teller.has_result() && !self.has_held_back {
-            let steps = self.next_input().into_iter().chain(self.next_timer());
-            let Some(step) = steps.min_by_key(|step| step.at) else { return Ok(false) };
-            if self.start.0 + self.wait_max.0 < step.at.0 || WAIT_STEPS_MAX <= self.steps.len() {
-                return Ok(false);
-            }
-            self.play(step)?;
-        }
-        Ok(true)
-    }
-
-    /// Ends the move after this time. Its copy of the world stays where it is.
-    pub(super) fn keep_first(&mut self, duration: Micros) {
-        let end = Micros(self.start.0 + duration.0);
-        self.steps.retain(|step| step.at <= end);
-        self.flights.retain(|flight| flight.arrives <= end);
-        self.teller.forget();
-    }
-
-    fn play(&mut self, step: Step<Node>) -> Result<(), ActionError> {
+    /// Makes a step that [`Self::next_input`] or the scheduler has chosen.
+    pub(super) fn play(&mut self, step: Step<Node>) -> Result<(), ActionError> {
         let Choice::Deliver(id) = step.choice else { return self.make(step) };
         self.queue.retain(|queued| *queued != id);
         if self.exceeds_limit(id)? {
@@ -309,21 +292,25 @@ impl<'a> Board<'a> {
         self.flights.push(Flight { id, departs: sent.max(self.start), arrives: step.at });
         let is_announcement = self.phase_of(id).is_some();
         if is_announcement {
-            if self.addressed.is_empty() {
-                let sender = [id.from()].into_iter().collect();
-                self.first_announcement = Some(story::sending(&self.world, sender, id));
+            if self.addressed.is_empty() && self.captions.is_wanted() {
+                self.first_announcement = Some(caption::sending(&self.world, &[id]));
             }
             self.addressed.insert(id.to());
         }
         self.make(step)?;
-        if is_announcement && self.world.arrived() == Some(id) {
-            self.heard.insert(id.to());
+        if self.world.arrived() == Some(id) {
+            if is_announcement {
+                self.heard.insert(id.to());
+            }
+            if sent >= self.start && self.actors.contains(id.from()) {
+                self.heard_news.insert(id.to());
+            }
         }
         Ok(())
     }
 
     /// The earliest arrival, fsync or broken connection that belongs to the move.
-    fn next_input(&self) -> Option<Step<Node>> {
+    pub(super) fn next_input(&self) -> Option<Step<Node>> {
         let in_flight = self.queue.iter().copied().filter(|id| self.world.packet(*id).is_some());
         let choices = self.world.enabled_among(in_flight).into_iter();
         let steps = choices.filter_map(|choice| Some((self.due(&choice)?, choice)));
@@ -335,30 +322,20 @@ impl<'a> Board<'a> {
         match *choice {
             Choice::Deliver(id) => {
                 let packet = self.world.packet(id)?;
-                let has_waited = packet.sent < self.start || packet.state != PacketState::InFlight;
-                let latency_us = self.world.setup().network.delay.draw(u64::MAX / 2);
-                Some(if has_waited { Micros(self.start.0 + latency_us) } else { packet.due })
+                if packet.sent >= self.start && packet.state == PacketState::InFlight {
+                    return Some(packet.due);
+                }
+                // One that has waited sets out with the move.
+                Some(Micros(self.start.0 + self.world.setup().network.delay.draw(u64::MAX / 2)))
             }
             Choice::Sync(node) => {
-                let is_actor = self.actors.contains(node);
-                let finishes = is_actor
-                    || !self.options.holds_disks
-                        && (self.spec.is_timed || self.involved.contains(node));
+                let finishes = self.actors.contains(node)
+                    || !self.options.holds_disks && self.scheduler.finishes_fsync(self, node);
                 Some(self.world.host(node)?.syncing.filter(|_| finishes)?.due)
             }
             Choice::DetectDisconnect(endpoint, peer) => self.world.disconnect_due(endpoint, peer),
             Choice::Start(_) | Choice::Expire(..) | Choice::Command(..) | Choice::Fault(_) => None,
         }
-    }
-
-    /// The timer that is due first, in a timed system. Those of all nodes run: a node that hears
-    /// nothing must still find out that its lease is over.
-    fn next_timer(&self) -> Option<Step<Node>> {
-        let hosts = self.world.hosts().filter(|(_, host)| self.spec.is_timed && !host.paused);
-        let timers =
-            hosts.flat_map(|(node, host)| host.timers.iter().map(move |armed| (node, armed)));
-        let (node, armed) = timers.min_by_key(|(_, armed)| armed.due)?;
-        Some(Step { at: armed.due.max(self.now()), choice: Choice::Expire(node, armed.timer) })
     }
 }
 
@@ -369,4 +346,9 @@ pub(super) fn phase_of(world: &World<Cluster>, id: PacketId) -> Option<usize> {
     let kind = system.message_kind(message);
     let mut phases = system.spec().whiteboard.phases.iter();
     phases.position(|phase| phase.kinds.contains(&kind) && (phase.has)(message))
+}
+
+/// The nodes that are up.
+pub(super) fn running(world: &World<Cluster>) -> NodeSet {
+    world.hosts().filter(|(_, host)| host.is_up()).map(|(node, _)| node).collect()
 }

@@ -3,14 +3,16 @@
 //! Invariant: a move is offered only if it has been planned, with all as hearers.
 
 use protocol::{Micros, NodeId, NodeSet};
+use run_format::verbs::{AllowedMoves, Verb};
 use scene::Order;
 use sim::{Choice, PacketId, Sentence, World, fault_syntax};
 use view_model::Verbs;
 
-use super::board::{Announcing, Effort, phase_of};
-use super::plan::{self, is_busy, leads};
-use super::syntax::{Act, Instance, Request};
-use super::{Mover, Position, story};
+use super::board::{Announcing, Detail, phase_of, running};
+use super::plan::{self, leads};
+use super::syntax::{Act, Instance, Move};
+use super::untimed::is_busy;
+use super::{Mover, Position, caption};
 use crate::{Button, Cluster};
 
 /// A move whose hearers are yet to be chosen.
@@ -20,8 +22,10 @@ pub struct Offer {
     pub label: String,
     /// Its text before `heard by`. [`Verbs::fill`] replaces `{key}` and `{value}`.
     pub command: String,
-    /// What it does with the example's value, without a full stop.
-    pub deed: Sentence,
+    /// How it begins, with the example's value.
+    pub act: Act,
+    /// What it does with that value, without a full stop.
+    pub action: Sentence,
     /// The nodes whose move it is.
     pub actors: NodeSet,
     /// The nodes that can hear it. If there are none, there is nothing to choose.
@@ -54,7 +58,7 @@ pub fn late_messages(world: &World<Cluster>) -> Vec<LateMessage> {
     let describe = |(id, packet): (PacketId, &sim::Packet<_>)| LateMessage {
         id,
         name: fault_syntax::show_packet(id, &|node| world.name(node)),
-        label: story::label(world, id),
+        label: caption::label(world, id),
         sent: packet.sent,
         obstacle: match world.process(id.to()) {
             Some(_) => world.check(&Choice::Deliver(id)).err().map(|error| error.to_string()),
@@ -71,7 +75,7 @@ pub fn late_messages(world: &World<Cluster>) -> Vec<LateMessage> {
 pub fn waiting_messages(world: &World<Cluster>) -> impl Iterator<Item = PacketId> {
     let spec = world.config().system.spec().whiteboard;
     let is_waiting = move |id: &PacketId| {
-        if spec.is_timed || spec.phases.is_empty() {
+        if spec.is_timed() || spec.phases.is_empty() {
             return true;
         }
         if !world.is_last_on_link(*id) {
@@ -85,34 +89,50 @@ pub fn waiting_messages(world: &World<Cluster>) -> impl Iterator<Item = PacketId
     world.packets().map(|(id, _)| id).filter(is_waiting)
 }
 
-/// The moves of a node, or without one those of the whole cluster. `example` fills their fields.
-/// Only the commands that pass the test are planned.
+/// A move that may be on offer.
+struct Candidate {
+    label: String,
+    /// See [`Offer::command`].
+    command: String,
+    /// `None` if it has to be parsed from the command.
+    act: Option<Act>,
+}
+
+impl Candidate {
+    fn new(world: &World<Cluster>, label: &str, act: Act) -> Self {
+        Self { label: label.to_owned(), command: act.text(world.config()), act: Some(act) }
+    }
+
+    fn send(world: &World<Cluster>, label: &str, sender: NodeId) -> Self {
+        Self::new(world, label, Act::Send { sender: Some(sender), kind: None, up_to: None })
+    }
+
+    fn verb(&self) -> Verb {
+        self.act.as_ref().map_or_else(|| Verb::of_command(&self.command), Act::verb)
+    }
+}
+
+/// The allowed moves of a node, or without one those of the whole cluster. `example` fills their
+/// fields.
 pub fn offers(
     position: Position<'_>,
     node: Option<NodeId>,
     example: &str,
-    is_wanted: &dyn Fn(&str) -> bool,
+    allowed: &AllowedMoves,
+    detail: Detail,
 ) -> Vec<Offer> {
-    offers_with(position, node, example, is_wanted, Effort::full(position.world))
-}
-
-pub(super) fn offers_with(
-    position: Position<'_>,
-    node: Option<NodeId>,
-    example: &str,
-    is_wanted: &dyn Fn(&str) -> bool,
-    effort: Effort<'_>,
-) -> Vec<Offer> {
-    let candidates = match node {
+    let world = position.world;
+    let candidates: Vec<Candidate> = match node {
         Some(node) => {
-            [waiting_phases(position.world, node), own_moves(position.world, node)].concat()
+            waiting_phases(world, node).into_iter().chain(own_moves(world, node)).collect()
         }
-        None => joint_moves(position.world),
+        None => joint_moves(world),
     };
     let mut found: Vec<Offer> = Vec::new();
-    for (label, command) in candidates {
-        if is_wanted(&command) && found.iter().all(|earlier| earlier.label != label) {
-            found.extend(offer(position, node, label, command, example, effort));
+    for candidate in candidates {
+        let is_new = found.iter().all(|earlier| earlier.label != candidate.label);
+        if is_new && allowed.allows(&candidate.verb()) {
+            found.extend(offer(position, candidate, example, detail));
         }
     }
     found
@@ -120,38 +140,41 @@ pub(super) fn offers_with(
 
 fn offer(
     position: Position<'_>,
-    node: Option<NodeId>,
-    label: String,
-    command: String,
+    Candidate { label, command, act }: Candidate,
     example: &str,
-    effort: Effort<'_>,
+    detail: Detail,
 ) -> Option<Offer> {
     let world = position.world;
     let spec = world.config().system.spec().whiteboard;
-    let request = Request::parse(world, &Verbs::fill(&command, example).ok()?).ok()?;
-    let running: NodeSet =
-        world.hosts().filter(|(_, host)| host.is_up()).map(|(node, _)| node).collect();
+    let made = match act {
+        Some(act) => Move::new(act),
+        None => Move::parse(world, &Verbs::fill(&command, example).ok()?).ok()?,
+    };
+    let running = running(world);
     let mut offer = Offer {
         label,
         command,
-        deed: "Time passes".into(),
+        act: made.act.clone(),
+        action: "Time passes".into(),
         actors: NodeSet::default(),
         audience: running,
         left_out: NodeSet::default(),
         entries: None,
     };
+    if let Act::WaitForExpiry(client) = made.act {
+        offer.left_out = running.intersection([client].into_iter().collect());
+    }
     // A wait takes long to plan, and depends on its hearers from the start.
-    if request.act == Act::Wait {
-        offer.left_out = running.intersection(node.into_iter().collect());
+    if made.act.is_wait() {
         return Some(offer);
     }
-    let (board, deed) = plan::play(position, Micros(world.now().0 + 1), &request, effort).ok()?;
-    (offer.deed, offer.actors) = (deed, board.actors);
-    if let Act::Late { id, .. } = request.act {
+    let (board, action) = plan::play(position, Micros(world.now().0 + 1), &made, detail).ok()?;
+    (offer.action, offer.actors) = (action, board.actors);
+    if let Act::Late { id, .. } = made.act {
         // Time passes during the move, so it matters who stays in touch.
         offer.audience = running.without(board.actors);
         offer.audience.remove(id.to());
-    } else if spec.is_timed {
+    } else if spec.is_timed() {
         offer.audience = running.without(board.actors);
     } else {
         offer.audience = board.addressed.without(board.actors);
@@ -165,7 +188,7 @@ fn offer(
             return None;
         }
     }
-    if let (Act::Send { sender: Some(leader), .. }, Some(log)) = (&request.act, spec.log)
+    if let (Act::Send { sender: Some(leader), .. }, Some(log)) = (&made.act, spec.log)
         && leads(world, *leader)
     {
         offer.entries = Some((log.length)(world, *leader)).filter(|length| 1 < *length);
@@ -173,8 +196,8 @@ fn offer(
     Some(offer)
 }
 
-/// The label and the command of each move that begins with a command.
-fn own_moves(world: &World<Cluster>, node: NodeId) -> Vec<(String, String)> {
+/// The moves that begin with a command.
+fn own_moves(world: &World<Cluster>, node: NodeId) -> Vec<Candidate> {
     let config = world.config();
     let (spec, name) = (config.system.spec().whiteboard, world.name(node));
     let prefix = config.roster.group(node).map(|group| group.prefix);
@@ -186,46 +209,47 @@ fn own_moves(world: &World<Cluster>, node: NodeId) -> Vec<(String, String)> {
     let client = free.or(clients.next()).map_or_default(|client| world.name(client));
     let candidate = |button: &Button| {
         let first = button.first.filter(|first| Some(first.nodes) == prefix)?;
-        let command =
-            if button.command == "wait" { "wait".to_owned() } else { button.command_for(&name) };
-        let fits_role = first.for_leader.is_none_or(|for_leader| for_leader == leads(world, node));
-        fits_role.then(|| (first.label.to_owned(), command.replace("{client}", &client)))
+        if first.for_leader.is_some_and(|for_leader| for_leader != leads(world, node)) {
+            return None;
+        }
+        let command = button.command_for(&name).replace("{client}", &client);
+        Some(Candidate { label: first.label.to_owned(), command, act: None })
     };
-    let mut moves: Vec<(String, String)> = spec.moves.iter().filter_map(candidate).collect();
+    let mut moves: Vec<Candidate> = spec.moves.iter().filter_map(candidate).collect();
     if spec.moves.is_empty() {
-        moves.push(("Time out".to_owned(), format!("timeout {name}")));
+        moves.push(Candidate::new(world, "Time out", Act::Timeout(node)));
     }
     if let Some((_, phase)) = spec.log_timer.filter(|_| leads(world, node)) {
-        moves.push((spec.phases[phase].label.to_owned(), format!("send {name}")));
+        moves.push(Candidate::send(world, spec.phases[phase].label, node));
     }
     moves
 }
 
-/// The same for the announcements that wait for a move of this node.
-fn waiting_phases(world: &World<Cluster>, node: NodeId) -> Vec<(String, String)> {
-    let (spec, name) = (world.config().system.spec().whiteboard, world.name(node));
+/// The announcements that wait for a move of this node.
+fn waiting_phases(world: &World<Cluster>, node: NodeId) -> Vec<Candidate> {
+    let spec = world.config().system.spec().whiteboard;
     if spec.phases.is_empty() {
-        return vec![("Send".to_owned(), format!("send {name}"))];
+        return vec![Candidate::send(world, "Send", node)];
     }
     let label = |id: PacketId, phase: usize| {
-        spec.phases[phase].label.replace("{message}", &story::label(world, id))
+        spec.phases[phase].label.replace("{message}", &caption::label(world, id))
     };
-    let announcements =
-        || world.packets().filter_map(|(id, packet)| Some((id, packet.sent, phase_of(world, id)?)));
+    let announcements = |is_wanted: fn(PacketId, NodeId) -> bool| {
+        let wanted = world.packets().filter(move |(id, _)| is_wanted(*id, node));
+        wanted.filter_map(|(id, packet)| Some((id, packet.sent, phase_of(world, id)?)))
+    };
     let mut moves = Vec::new();
-    let mut received = announcements().filter(|(id, ..)| id.to() == node);
+    let mut received = announcements(|id, node| id.to() == node);
     if let Some((id, _, phase)) =
         received.find(|(.., phase)| spec.phases[*phase].mover == Mover::Receiver)
     {
-        moves.push((
-            label(id, phase),
-            Act::Late { id, instance: Instance::Original }.text(world.config()),
-        ));
+        let act = Act::Late { id, instance: Instance::Original };
+        moves.push(Candidate::new(world, &label(id, phase), act));
     }
     // What a node has sent since has made these messages old news.
-    let sent = announcements()
-        .filter(|(id, ..)| id.from() == node && (spec.is_timed || world.is_last_on_link(*id)));
-    let next = if spec.is_timed {
+    let sent = announcements(|id, node| id.from() == node)
+        .filter(|(id, ..)| spec.is_timed() || world.is_last_on_link(*id));
+    let next = if spec.is_timed() {
         sent.min_by_key(|(_, sent, _)| *sent)
     } else {
         sent.max_by_key(|(_, sent, _)| *sent)
@@ -235,20 +259,21 @@ fn waiting_phases(world: &World<Cluster>, node: NodeId) -> Vec<(String, String)>
         && spec.log_timer.is_none_or(|(_, log_phase)| phase != log_phase && !leads(world, node))
         && world.process(node).is_some()
     {
-        moves.push((label(id, phase), format!("send {name}")));
+        moves.push(Candidate::send(world, &label(id, phase), node));
     }
     moves
 }
 
-/// The same for the phases in which all send together, and for a wait.
-fn joint_moves(world: &World<Cluster>) -> Vec<(String, String)> {
+/// The phases in which all send together, and a wait.
+fn joint_moves(world: &World<Cluster>) -> Vec<Candidate> {
     let spec = world.config().system.spec().whiteboard;
-    let joint = spec.phases.iter().filter(|phase| phase.mover == Mover::All);
-    let mut moves: Vec<(String, String)> = joint
-        .map(|phase| (phase.label.to_owned(), format!("send all {}", phase.kinds[0])))
-        .collect();
-    if spec.is_timed {
-        moves.push(("Wait".to_owned(), "wait".to_owned()));
+    let mut moves = Vec::new();
+    for phase in spec.phases.iter().filter(|phase| phase.mover == Mover::All) {
+        let act = Act::Send { sender: None, kind: Some(phase.kinds[0].to_owned()), up_to: None };
+        moves.push(Candidate::new(world, phase.label, act));
+    }
+    if spec.is_timed() {
+        moves.push(Candidate::new(world, "Wait", Act::Wait));
     }
     moves
 }

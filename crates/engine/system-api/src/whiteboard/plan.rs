@@ -1,49 +1,46 @@
 //! How each kind of move begins, and which retries belong to it.
 
+use std::rc::Rc;
+
 use protocol::{Micros, NodeId, NodeSet};
-use sim::{Choice, Fault, PacketId, Sentence, Step, StepError, World, sentence};
-use verify::{ActionError, Move};
-use view_model::format_duration;
+use sim::{Choice, Event, Fault, PacketId, Sentence, Step, StepError, World, sentence};
+use verify::{ActionError, PlannedMove};
 
-use super::board::{Announcing, Board, Effort, QUIET_WAIT, WAIT_MAX};
-use super::syntax::{self, Act, Hearers, Instance, Request};
-use super::{PlannedMove, Position, story};
-use crate::{Cluster, Node, Role, Timer, plain_choice, script};
+use super::board::{Announcing, Board, Detail, running};
+use super::syntax::{Act, Hearers, Instance, Move, without_waiting};
+use super::{Position, caption, timed};
+use crate::parsed_command::require_ready;
+use crate::{Cluster, Node, ParsedCommand, Role, Timer, note_text, script};
 
-/// The timers of a client that has a request open.
-const REQUEST_TIMERS: [&str; 2] = ["answer", "retry"];
-/// A client that has not given up after this many timeouts never will.
-const TIMEOUTS_MAX: usize = 64;
-
-pub(super) fn of_text(
+/// Plans a move that begins at this time.
+pub fn plan_move(
     position: Position<'_>,
     at: Micros,
-    text: &str,
-) -> Result<PlannedMove, ActionError> {
-    let request = Request::parse(position.world, text)?;
-    let (mut board, deed) = play(position, at, &request, Effort::full(position.world))?;
-    let mut story = board.teller.story(&deed, &story::audience(&board, &request));
-    if let Some(remark) = board.remark.take() {
-        story.detail = remark.into();
-    }
-    let planned = Move { steps: board.steps, flights: board.flights, story };
-    Ok(PlannedMove { text: request.text(position.world.config()), planned })
+    made: &Move,
+) -> Result<PlannedMove<Cluster>, ActionError> {
+    let (board, action) = play(position, at, made, Detail::Caption)?;
+    let (caption, audience) = caption::describe(&board, made, action);
+    let command = ParsedCommand::Move(Rc::new(made.clone()));
+    Ok(PlannedMove { command, steps: board.steps, flights: board.flights, caption, audience })
+}
+
+/// Only the steps of a move, which is quicker. `None` if it is refused.
+pub fn steps_of_move(position: Position<'_>, at: Micros, made: &Move) -> Option<Vec<Step<Node>>> {
+    play(position, at, made, Detail::Steps).ok().map(|(board, _)| board.steps)
 }
 
 /// Plays a move to its end. Also returns what its actor does, without the hearers and a full stop.
 pub(super) fn play<'a>(
     position: Position<'a>,
     at: Micros,
-    request: &Request,
-    effort: Effort<'a>,
+    made: &Move,
+    detail: Detail,
 ) -> Result<(Board<'a>, Sentence), ActionError> {
     let world = position.world;
-    let mut board = Board::new(position, at, effort);
-    board.options = request.options;
-    board.hearers = match request.hearers {
-        Hearers::All => {
-            world.hosts().filter(|(_, host)| host.is_up()).map(|(node, _)| node).collect()
-        }
+    let mut board = Board::new(position, at, detail);
+    board.options = made.options;
+    board.hearers = match made.hearers {
+        Hearers::All => running(world),
         Hearers::Only(nodes) => {
             nodes.iter().try_for_each(|node| require_up(world, node))?;
             nodes
@@ -52,8 +49,11 @@ pub(super) fn play<'a>(
     if !world.is_whiteboard() {
         board.prepare(Fault::Whiteboard.into())?;
     }
-    let deed = match &request.act {
-        Act::Command(line) => command(&mut board, line)?,
+    let action = match &made.act {
+        Act::Command { node, choice: choice @ Choice::Expire(..), .. } => {
+            time_out(&mut board, *node, choice)?
+        }
+        Act::Command { node, choice, text } => command(&mut board, *node, choice, text)?,
         Act::Timeout(node) => {
             let choice = timeout_of(&board, *node)?;
             time_out(&mut board, *node, &choice)?
@@ -63,16 +63,17 @@ pub(super) fn play<'a>(
             send(&mut board, *sender, kind.as_deref())?
         }
         Act::Late { id, instance } => late(&mut board, *id, *instance)?,
-        Act::Wait => wait(&mut board)?,
+        Act::Wait => timed::wait(&mut board, None)?,
+        Act::WaitForExpiry(client) => timed::wait(&mut board, Some(*client))?,
     };
-    Ok((board, deed))
+    Ok((board, action))
 }
 
 fn refusal(reason: &Sentence) -> ActionError {
     ActionError::Invalid(reason.to_string())
 }
 
-fn require_up(world: &World<Cluster>, node: NodeId) -> Result<(), ActionError> {
+pub(super) fn require_up(world: &World<Cluster>, node: NodeId) -> Result<(), ActionError> {
     match world.process(node) {
         Some(_) => Ok(()),
         None => Err(refusal(&sentence!(world, "{} is down. Restart it first", node))),
@@ -80,7 +81,7 @@ fn require_up(world: &World<Cluster>, node: NodeId) -> Result<(), ActionError> {
 }
 
 /// Refuses a step that its node would not take, or would ignore.
-fn require_effect(
+pub(super) fn require_effect(
     board: &Board<'_>,
     node: NodeId,
     choice: &Choice<Node>,
@@ -95,7 +96,7 @@ fn require_effect(
     }
 }
 
-fn armed(world: &World<Cluster>, node: NodeId, names: &[&str]) -> Option<Timer> {
+pub(super) fn armed(world: &World<Cluster>, node: NodeId, names: &[&str]) -> Option<Timer> {
     let mut timers = world.host(node)?.timers.iter().map(|armed| armed.timer);
     timers.find(|timer| names.contains(&timer.name()))
 }
@@ -110,8 +111,7 @@ fn timeout_of(board: &Board<'_>, node: NodeId) -> Result<Choice<Node>, ActionErr
     require_up(world, node)?;
     let is_server = !world.config().roster.is_client(node);
     let Some(name) = board.spec.election_timer.filter(|_| is_server) else {
-        let expiry = script::first_expiry(world, node);
-        return expiry.map_err(|error| ActionError::Invalid(error.into_reason()));
+        return script::first_expiry(world, node).map_err(without_waiting);
     };
     match armed(world, node, &[name]) {
         Some(timer) if !leads(world, node) => Ok(Choice::Expire(node, timer)),
@@ -125,117 +125,103 @@ fn time_out(
     expiry: &Choice<Node>,
 ) -> Result<Sentence, ActionError> {
     require_effect(board, node, expiry)?;
-    begin(board, node);
-    board.act(expiry.clone())?;
-    board.settle()?;
+    act_and_settle(board, node, expiry)?;
     // A candidate that has only learned of a higher term tries again with that knowledge.
     let is_election = matches!(expiry, Choice::Expire(_, timer) if Some(timer.name()) == board.spec.election_timer);
     let role = board.world.config().system.status(&board.world, node).role;
-    if is_election && role == Role::Follower && board.teller.has_act() && !board.heard.is_empty() {
+    if is_election && role == Role::Follower && board.has_attempt && !board.heard.is_empty() {
         board.act(expiry.clone())?;
         board.settle()?;
     }
-    Ok(board.teller.deed().unwrap_or_else(|| sentence!(board.world, "{} times out", node)))
+    Ok(board
+        .captions
+        .action(board.actors)
+        .unwrap_or_else(|| sentence!(board.world, "{} times out", node)))
 }
 
 fn begin(board: &mut Board<'_>, actor: NodeId) {
     board.actors.insert(actor);
     board.announcing = Announcing::FirstPhase;
-    if board.spec.is_timed {
-        board.enqueue_routine();
-        // The actor's earlier messages are ahead on its streams, and so are those for it.
-        for id in waiting(board, |id| id.from() == actor || id.to() == actor) {
-            if board.hearers.contains(id.to()) || id.to() == actor {
-                board.enqueue(id);
-            }
-        }
-    }
+    board.scheduler.enqueue_traffic(board, Some(actor));
 }
 
-fn command(board: &mut Board<'_>, line: &str) -> Result<Sentence, ActionError> {
-    let choice = plain_choice(&board.world, line);
-    let choice = choice.map_err(|error| match error {
-        // Nothing would happen while it waits.
-        ActionError::NotYet { reason, .. } => ActionError::Invalid(reason),
-        ActionError::UnknownNode(_) | ActionError::Ambiguous(_) | ActionError::Invalid(_) => error,
-    })?;
-    let node = match choice {
-        Choice::Expire(node, _) => return time_out(board, node, &choice),
-        Choice::Command(node, _) => node,
-        Choice::Start(_)
-        | Choice::Deliver(_)
-        | Choice::Sync(_)
-        | Choice::DetectDisconnect(..)
-        | Choice::Fault(_) => return Err(syntax::nothing_to_hear(line)),
-    };
-    let is_request = board.world.config().roster.is_client(node) && !board.spec.is_timed;
-    if is_request {
-        give_up(board, node)?;
-    }
-    require_effect(board, node, &choice)?;
-    if is_request {
-        request(board, choice)?;
+pub(super) fn act_and_settle(
+    board: &mut Board<'_>,
+    actor: NodeId,
+    choice: &Choice<Node>,
+) -> Result<(), ActionError> {
+    begin(board, actor);
+    board.act(choice.clone())?;
+    board.settle()
+}
+
+fn command(
+    board: &mut Board<'_>,
+    node: NodeId,
+    choice: &Choice<Node>,
+    text: &str,
+) -> Result<Sentence, ActionError> {
+    require_ready(&board.world, choice.clone()).map_err(without_waiting)?;
+    let (mut rejection, mut has_appended) = (None, false);
+    if board.world.config().roster.is_client(node) {
+        board.scheduler.request(board, node, choice)?;
     } else {
+        require_effect(board, node, choice)?;
         begin(board, node);
-        board.act(choice)?;
+        board.act(choice.clone())?;
+        rejection = rejection_by(board, node);
+        if let Some(log) = board.spec.log {
+            has_appended =
+                (log.length)(&board.world, node) > (log.length)(board.position.world, node);
+        }
+        board.has_attempt |= has_appended;
         board.settle()?;
+        if board.has_attempt {
+            catch_up_followers(board)?;
+        }
     }
-    let words = line.split_once(' ').map_or(line, |(_, words)| words);
-    let verb = if board.spec.is_timed { "runs" } else { "sends" };
-    let deed = board.teller.deed().or(board.first_announcement.take());
-    Ok(deed.unwrap_or_else(|| sentence!(board.world, "{} {verb} “{words}”", node)))
-}
-
-/// A request is the move of the server that gets it.
-fn request(board: &mut Board<'_>, choice: Choice<Node>) -> Result<(), ActionError> {
-    board.awaits_request = true;
-    board.announcing = Announcing::FirstPhase;
-    board.act(choice)?;
-    board.settle()?;
-    board.actors.iter().try_for_each(|server| require_up(&board.world, server))?;
-    // A leader sends nothing new to a follower that still owes it a reply.
-    let Some(leader) = board.actors.iter().find(|node| leads(&board.world, *node)) else {
-        return Ok(());
+    if !board.captions.is_wanted() {
+        return Ok(Sentence::default());
+    }
+    if let Some(action) = board.captions.action(board.actors).or(rejection) {
+        return Ok(action);
+    }
+    let verb = match board.first_announcement.take() {
+        _ if has_appended => "appends",
+        Some(announcement) => return Ok(announcement),
+        None if board.spec.is_timed() => "runs",
+        None => "sends",
     };
-    if let Some((_, phase)) = board.spec.log_timer.filter(|_| board.teller.has_act()) {
-        let unreached = board.hearers.without(board.addressed);
-        board.announcing = Announcing::Phase(phase);
-        for id in newest(board, leader, phase, unreached)? {
-            board.enqueue(id);
-        }
-        board.settle()?;
+    let name = board.world.name(node);
+    let words = text.strip_prefix(&name).or(text.strip_suffix(&format!(" to {name}")));
+    Ok(sentence!(board.world, "{} {verb} “{}”", node, Sentence::from(words.unwrap_or(text).trim())))
+}
+
+/// What a server has noted in the last step, if that has had no other effect.
+fn rejection_by(board: &Board<'_>, server: NodeId) -> Option<Sentence> {
+    let [Event::Note { note, .. }] = &board.events[..] else { return None };
+    if board.world.process(server) != board.position.world.process(server) {
+        return None;
     }
-    Ok(())
+    let text = note_text(&board.world, server, note).text;
+    Some(sentence!(board.world, "{} {}", server, Sentence::from(text.trim_end_matches('.'))))
 }
 
-/// Whether a client waits for the reply to a request.
-pub(super) fn is_busy(world: &World<Cluster>, client: NodeId) -> bool {
-    armed(world, client, &REQUEST_TIMERS).is_some()
-}
-
-/// Frees a client that still waits: by its timeouts, or by a restart if it would try for ever.
-fn give_up(board: &mut Board<'_>, client: NodeId) -> Result<(), ActionError> {
-    let mut trial = board.world.clone();
-    let mut steps = Vec::new();
-    while let Some(timer) = armed(&trial, client, &REQUEST_TIMERS) {
-        let step = Step { at: board.start, choice: Choice::Expire(client, timer) };
-        if steps.len() == TIMEOUTS_MAX || trial.apply(&step, &mut Vec::new()).is_err() {
-            steps = vec![Fault::Crash(client).into(), Fault::Restart(client).into()];
-            break;
-        }
-        steps.push(step.choice);
+/// A leader sends nothing new to a follower that still owes it a reply. So each hearer that has got
+/// nothing yet gets the message to which that reply belongs.
+pub(super) fn catch_up_followers(board: &mut Board<'_>) -> Result<(), ActionError> {
+    let leader = board.actors.iter().find(|node| leads(&board.world, *node));
+    let (Some(leader), Some((_, phase))) = (leader, board.spec.log_timer) else { return Ok(()) };
+    let unreached = board.hearers.without(board.addressed);
+    board.announcing = Announcing::Phase(phase);
+    for id in newest(board, leader, phase, unreached)? {
+        board.enqueue(id);
     }
-    steps.into_iter().try_for_each(|choice| board.prepare(choice))
+    board.settle()
 }
 
-/// The announcements in flight that pass a test, oldest first on each link.
-fn waiting(board: &Board<'_>, is_wanted: impl Fn(PacketId) -> bool) -> Vec<PacketId> {
-    let ids = board.world.packets().map(|(id, _)| id);
-    ids.filter(|id| is_wanted(*id) && board.phase_of(*id).is_some()).collect()
-}
-
-fn sent_at(world: &World<Cluster>, id: PacketId) -> Option<Micros> {
-    world.packet(id).map(|packet| packet.sent)
+fn sent_at(world: &World<Cluster>, id: PacketId) -> Micros {
+    world.packet(id).expect("only messages in flight are listed").sent
 }
 
 /// For each of these hearers, the messages of a phase that a node has last sent to it.
@@ -253,14 +239,23 @@ fn newest(
                 ids.push(id);
             }
         }
-        let last = ids.last().and_then(|id| sent_at(&board.world, *id));
-        // Slots are sent one by one, and no later message makes up for an earlier one.
-        let is_cumulative = board.spec.log.is_some();
-        found.extend(
-            ids.into_iter().filter(|id| !is_cumulative || sent_at(&board.world, *id) == last),
-        );
+        // Slots are sent one by one, but a message of a log makes up for the earlier ones.
+        if let Some(last) = ids.last().map(|id| sent_at(&board.world, *id))
+            && board.spec.log.is_some()
+        {
+            ids.retain(|id| sent_at(&board.world, *id) == last);
+        }
+        found.extend(ids);
     }
     Ok(found)
+}
+
+/// Of these messages, those that were sent together and come next.
+fn next_batch(board: &Board<'_>, mut ids: Vec<PacketId>) -> Vec<PacketId> {
+    let times: Vec<Micros> = ids.iter().map(|id| sent_at(&board.world, *id)).collect();
+    let time = board.scheduler.next_to_send(&times);
+    ids.retain(|id| Some(sent_at(&board.world, *id)) == time);
+    ids
 }
 
 fn send(
@@ -269,49 +264,49 @@ fn send(
     kind: Option<&str>,
 ) -> Result<Sentence, ActionError> {
     let world = board.world.clone();
-    let is_from_sender = |id: PacketId| sender.is_none_or(|sender| id.from() == sender);
     board.actors = sender.into_iter().collect();
     let leader = sender.filter(|node| kind.is_none() && leads(&world, *node));
     if let Some((leader, (timer, phase))) = leader.zip(board.spec.log_timer) {
         return send_log(board, leader, timer, phase);
     }
-    let mut ids: Vec<PacketId> = Vec::new();
-    if let Some(kind) = kind {
-        for (id, packet) in world.packets() {
-            if is_from_sender(id) && world.config().system.message_kind(&packet.message) == kind {
-                ids.push(id);
-            }
-        }
-    } else {
-        ids = waiting(board, is_from_sender);
-        // A stream has no other order. Elsewhere the older messages are those of finished phases.
-        let times = ids.iter().map(|id| sent_at(&world, *id));
-        let time = if board.spec.is_timed { times.min() } else { times.max() };
-        ids.retain(|id| Some(sent_at(&world, *id)) == time);
+    if board.up_to.is_some() {
+        return Err(ActionError::Invalid("Only a leader can send a part of its log".to_owned()));
     }
-    let Some(first) = ids.first().copied() else {
+    let is_from_sender = |id: PacketId| sender.is_none_or(|sender| id.from() == sender);
+    let is_heard = |id: PacketId| board.hearers.contains(id.to());
+    let mut ids = match kind {
+        Some(kind) => {
+            let system = world.config().system;
+            let of_kind =
+                world.packets().filter(|(_, it)| system.message_kind(&it.message) == kind);
+            of_kind.map(|(id, _)| id).filter(|id| is_from_sender(*id)).collect()
+        }
+        None => next_batch(board, board.waiting(is_from_sender)),
+    };
+    if ids.is_empty() {
         return Err(refusal(&match sender {
             Some(sender) => sentence!(world, "{} has nothing to send", sender),
             None => "No such message waits".into(),
         }));
-    };
-    let senders: NodeSet = ids.iter().map(|id| id.from()).collect();
-    let deed = story::sending(&world, senders, first);
+    }
+    if !board.hearers.is_empty() && !ids.iter().any(|id| is_heard(*id)) {
+        // These hearers have had the latest phase, but may have missed an earlier one.
+        ids = next_batch(board, board.waiting(|id| is_from_sender(id) && is_heard(id)));
+        if ids.is_empty() || kind.is_some() || board.hearers == running(&world) {
+            let reason = "That message waits for none of these hearers";
+            return Err(ActionError::Invalid(reason.to_owned()));
+        }
+    }
+    let action = caption::sending(&world, &ids);
+    let phase = board.phase_of(ids[0]);
+    ids.retain(|id| is_heard(*id));
     if sender.is_some() {
-        board.announcing = board.phase_of(first).map_or(Announcing::Nothing, Announcing::Phase);
+        board.announcing = phase.map_or(Announcing::Nothing, Announcing::Phase);
     }
-    ids.retain(|id| board.hearers.contains(id.to()));
-    if ids.is_empty() && !board.hearers.is_empty() {
-        return Err(ActionError::Invalid(
-            "That message waits for none of these hearers".to_owned(),
-        ));
-    }
-    if board.spec.is_timed {
-        board.enqueue_routine();
-    }
+    board.scheduler.enqueue_traffic(board, None);
     board.prepare_delivery(&ids)?;
     board.settle()?;
-    Ok(deed)
+    Ok(action)
 }
 
 fn send_log(
@@ -348,11 +343,11 @@ fn late(
     mut id: PacketId,
     instance: Instance,
 ) -> Result<Sentence, ActionError> {
-    let world = board.world.clone();
+    let world = &board.world;
     let invalid = |error: StepError| ActionError::Invalid(error.to_string());
     world.check(&Choice::Deliver(id)).map_err(invalid)?;
-    require_up(&world, id.to())?;
-    let deed = story::arrival(&world, id, instance);
+    require_up(world, id.to())?;
+    let action = caption::arrival(world, id, instance);
     if instance == Instance::Copy {
         if world.is_stream(id.from(), id.to()) {
             return Err(ActionError::Invalid(
@@ -360,40 +355,15 @@ fn late(
             ));
         }
         board.prepare(Fault::Duplicate(id).into())?;
-        id = *board.just_sent().first().expect("a duplicate is sent at once");
+        let sent = |event: &Event<Node>| if let Event::Sent(id) = event { Some(*id) } else { None };
+        id = board.events.iter().find_map(sent).expect("a duplicate is sent at once");
     }
     board.actors.insert(id.from());
-    if board.spec.is_timed {
+    if board.spec.is_timed() {
         board.hearers.insert(id.to());
-        board.enqueue_routine();
     }
+    board.scheduler.enqueue_traffic(board, None);
     board.prepare_delivery(&[id])?;
     board.settle()?;
-    Ok(deed)
-}
-
-fn wait(board: &mut Board<'_>) -> Result<Sentence, ActionError> {
-    if !board.spec.is_timed {
-        let title = board.world.config().system.spec().title;
-        let reason =
-            format!("Nothing in {title} waits for time on the whiteboard. Time out a node instead");
-        return Err(ActionError::Invalid(reason));
-    }
-    board.enqueue_routine();
-    board.prepare_delivery(&[])?;
-    if !board.wait()? {
-        let searched_us = board
-            .world
-            .now()
-            .0
-            .saturating_sub(board.start.0)
-            .min(WAIT_MAX.0)
-            .next_multiple_of(1_000_000);
-        board.keep_first(QUIET_WAIT);
-        let [waited, searched] = [QUIET_WAIT.0, searched_us].map(format_duration);
-        board.remark = Some(format!("Nothing happens, and nothing would within {searched}."));
-        return Ok(format!("Time passes: {waited}").into());
-    }
-    board.settle()?;
-    Ok(format!("Time passes: {}", format_duration(board.world.now().0 - board.start.0)).into())
+    Ok(action)
 }

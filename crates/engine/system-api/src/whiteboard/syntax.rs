@@ -2,49 +2,74 @@
 
 use protocol::{NodeId, NodeSet};
 use run_format::normalize::{self, LINE_BREAK};
+use run_format::verbs::Verb;
 use sim::{Choice, PacketId, StepError, World, fault_syntax};
 use verify::ActionError;
 
-use crate::{Cluster, Config, paste, roles, script};
+use crate::{Cluster, Config, Node, paste, roles, script};
 
-const HEARD_BY: &str = " heard by ";
+/// What may stand before the hearers. The first is the stored form.
+const BEFORE_HEARERS: [&str; 4] =
+    [" heard by ", " heard only by ", " heard by:", " heard only by:"];
 const WITHOUT_REPLIES: &str = " without replies";
 const BEFORE_FSYNC: &str = " before fsync";
+const QUOTES: [char; 6] = ['"', '\'', '“', '”', '‘', '’'];
 const SEND_USAGE: &str =
     "Name who sends, as in send s1 heard by s2, or a late message, as in send s1>s2#3";
+const HEARERS_USAGE: &str =
+    "Name who hears it, as in heard by s2 s3, heard by all or heard by nobody";
 
-/// A move, with its roles resolved.
+/// One thing that a node does, and the nodes that hear it. Its roles are resolved.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Request {
-    pub(super) act: Act,
-    pub(super) hearers: Hearers,
-    pub(super) options: Options,
+pub struct Move {
+    /// What begins it.
+    pub act: Act,
+    /// Who hears it.
+    pub hearers: Hearers,
+    /// What it leaves undone.
+    pub options: Options,
 }
 
 /// What begins a move.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Act {
-    /// A plain command for a node, or the expiry of a named timer.
-    Command(String),
+pub enum Act {
+    /// A command for a node, or the expiry of a named timer.
+    Command {
+        /// The node that gets it.
+        node: NodeId,
+        /// Its step.
+        choice: Choice<Node>,
+        /// Its text, which begins the text of the move.
+        text: String,
+    },
     /// `timeout s5`.
     Timeout(NodeId),
     /// The messages that wait at one node or at all.
     Send {
+        /// `None` for all.
         sender: Option<NodeId>,
+        /// The kind of the messages. `None` for the next phase.
         kind: Option<String>,
+        /// The last entry of a log to send.
         up_to: Option<u64>,
     },
     /// One late message, or a copy of it.
     Late {
+        /// The message.
         id: PacketId,
+        /// Whether it is delivered itself.
         instance: Instance,
     },
+    /// Time passes until something happens.
     Wait,
+    /// Time passes until the session of this client expires.
+    WaitForExpiry(NodeId),
 }
 
 /// What is delivered of a late message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Instance {
+pub enum Instance {
+    /// The message itself.
     Original,
     /// The original stays late.
     Copy,
@@ -77,7 +102,7 @@ pub fn move_text(config: &Config, act: &str, hearers: Hearers, options: Options)
     };
     // A late message names its only hearer.
     let is_late = act.starts_with("send ") && act.contains('#') && hearers == Hearers::All;
-    let mut text = if is_late { act.to_owned() } else { format!("{act}{HEARD_BY}{names}") };
+    let mut text = if is_late { act.to_owned() } else { format!("{act} heard by {names}") };
     if options.holds_replies {
         text.push_str(WITHOUT_REPLIES);
     }
@@ -97,7 +122,7 @@ pub(super) fn split(world: &World<Cluster>, text: &str) -> Result<Vec<String>, A
         if line.is_empty() || line.starts_with('#') {
             continue;
         }
-        if run_format::may_be_move(line) {
+        if run_format::may_be_move(line) || paste::is_move(world, line) {
             commands.push(line.to_owned());
         } else {
             commands.extend(paste::read_plain(world, line)?);
@@ -108,46 +133,88 @@ pub(super) fn split(world: &World<Cluster>, text: &str) -> Result<Vec<String>, A
 
 /// Finds the errors of a move that it has in every state.
 pub(super) fn check(world: &World<Cluster>, text: &str) -> Result<(), ActionError> {
-    match Request::parse(world, text)?.act {
-        Act::Command(line) => match script::parse(world, &line)? {
-            Choice::Command(..) | Choice::Expire(..) => Ok(()),
-            Choice::Start(_)
-            | Choice::Deliver(_)
-            | Choice::Sync(_)
-            | Choice::DetectDisconnect(..)
-            | Choice::Fault(_) => Err(nothing_to_hear(&line)),
-        },
-        Act::Timeout(_) | Act::Send { .. } | Act::Late { .. } | Act::Wait => Ok(()),
+    Move::read(world, text, |error| error).map(drop)
+}
+
+/// Nothing would happen on the whiteboard while a command waits, so it is refused.
+pub(super) fn without_waiting(error: ActionError) -> ActionError {
+    match error {
+        ActionError::NotYet { reason, .. } => ActionError::Invalid(reason),
+        ActionError::UnknownNode(_) | ActionError::Ambiguous(_) | ActionError::Invalid(_) => error,
     }
 }
 
-pub(super) fn nothing_to_hear(line: &str) -> ActionError {
-    ActionError::Invalid(format!("“{line}” sends nothing to hear. Leave out “heard by”"))
-}
+impl Move {
+    /// A move that all hear, and that leaves nothing undone.
+    pub fn new(act: Act) -> Self {
+        Self { act, hearers: Hearers::All, options: Options::default() }
+    }
 
-impl Request {
-    pub(super) fn parse(world: &World<Cluster>, text: &str) -> Result<Self, ActionError> {
+    /// Reads a move as people type it, in the state in which it is made.
+    pub fn parse(world: &World<Cluster>, text: &str) -> Result<Self, ActionError> {
+        Self::read(world, text, without_waiting)
+    }
+
+    /// `of_command` converts the errors of the command with which it begins.
+    fn read(
+        world: &World<Cluster>,
+        text: &str,
+        of_command: fn(ActionError) -> ActionError,
+    ) -> Result<Self, ActionError> {
         let mut text = text.trim().trim_end_matches([';', '.']);
+        if let Some(quoted) = text.strip_prefix(QUOTES).and_then(|rest| rest.strip_suffix(QUOTES)) {
+            text = quoted.trim_end_matches('.');
+        }
         let mut options = Options::default();
         // The two may come in either order.
         for _ in 0..2 {
             options.holds_replies |= strip_ending(&mut text, WITHOUT_REPLIES);
             options.holds_disks |= strip_ending(&mut text, BEFORE_FSYNC);
         }
-        if strip_ending(&mut text, HEARD_BY.trim_end()) {
-            let reason = "Name who hears it, as in heard by s2 s3, heard by all or heard by nobody";
-            return Err(ActionError::Invalid(reason.to_owned()));
+        if strip_ending(&mut text, " heard by") {
+            return Err(ActionError::Invalid(HEARERS_USAGE.to_owned()));
         }
-        let (act, hearers) = match text.to_ascii_lowercase().rfind(HEARD_BY) {
-            Some(at) => (&text[..at], parse_hearers(world, &text[at + HEARD_BY.len()..])?),
+        let (act, hearers) = match split_hearers(text) {
+            Some((act, hearers)) => (act, parse_hearers(world, hearers)?),
             None => (text, Hearers::All),
         };
-        Ok(Self { act: Act::parse(world, act.trim_end_matches(','))?, hearers, options })
+        Ok(Self {
+            act: Act::parse(world, act.trim_end_matches(','), of_command)?,
+            hearers,
+            options,
+        })
     }
 
-    pub(super) fn text(&self, config: &Config) -> String {
+    /// Its text as links and files hold it.
+    pub fn text(&self, config: &Config) -> String {
         move_text(config, &self.act.text(config), self.hearers, self.options)
     }
+
+    /// The words that a task has to list in `moves` to allow it.
+    pub fn verbs(&self) -> impl Iterator<Item = Verb> {
+        let replies = self.options.holds_replies.then_some(Verb::WithoutReplies);
+        let disks = self.options.holds_disks.then_some(Verb::BeforeFsync);
+        [Some(self.act.verb()), replies, disks].into_iter().flatten()
+    }
+
+    /// The same move, which this node hears too.
+    #[must_use]
+    pub fn with_hearer(mut self, node: NodeId) -> Self {
+        if let Hearers::Only(nodes) = &mut self.hearers {
+            nodes.insert(node);
+        }
+        self
+    }
+}
+
+/// The text before the hearers, and the hearers.
+fn split_hearers(text: &str) -> Option<(&str, &str)> {
+    let lower = text.to_ascii_lowercase();
+    let split_at =
+        |words: &str| lower.rfind(words).map(|at| (&text[..at], &text[at + words.len()..]));
+    let named = BEFORE_HEARERS.into_iter().find_map(split_at);
+    // In a request, `to` names the server that gets it.
+    if named.is_none() && lower.starts_with("timeout ") { split_at(" to ") } else { named }
 }
 
 /// Removes an ending in any letter case, and a comma before it. Returns whether it was there.
@@ -160,29 +227,44 @@ fn strip_ending(text: &mut &str, ending: &str) -> bool {
 }
 
 fn parse_hearers(world: &World<Cluster>, text: &str) -> Result<Hearers, ActionError> {
-    let text = text.to_lowercase().replace(',', " ");
-    let words: Vec<&str> = text.split_whitespace().filter(|word| *word != "and").collect();
-    let mut nodes = NodeSet::default();
-    match words[..] {
-        ["all"] => return Ok(Hearers::All),
-        ["nobody"] => {}
-        _ => {
-            for word in words {
-                let names = roles::resolve(world, word)?;
-                let is_prose = !names.ends_with(|last: char| last.is_ascii_digit());
-                if is_prose && paste::has_console(world.config()) {
-                    return Err(ActionError::Invalid(format!(
-                        "“{word}” is no node. A move is heard by nodes, all or nobody. \
-                         If “heard by” is data, put it in quotes"
-                    )));
-                }
-                for name in names.split(' ') {
-                    nodes.insert(node(world, name)?);
-                }
+    let text = text.to_lowercase().replace(',', " ").replace(QUOTES, " ");
+    let words: Vec<&str> =
+        text.split_whitespace().filter(|word| !["and", "only"].contains(word)).collect();
+    Ok(match words[..] {
+        [] => return Err(ActionError::Invalid(HEARERS_USAGE.to_owned())),
+        ["all" | "everyone" | "everybody"] => Hearers::All,
+        ["nobody" | "none" | "no-one"] | ["no", "one"] => Hearers::Only(NodeSet::default()),
+        ["all" | "everyone" | "everybody", "but" | "except", ref left_out @ ..] => {
+            let config = world.config();
+            let mut nodes = super::board::running(world).without(nodes(world, left_out)?);
+            // Without a clock, clients get their replies anyway.
+            if !config.system.spec().whiteboard.is_timed() {
+                nodes = nodes.without(config.roster.clients().collect());
             }
+            Hearers::Only(nodes)
+        }
+        _ => Hearers::Only(nodes(world, &words)?),
+    })
+}
+
+/// The nodes with these names and roles.
+fn nodes(world: &World<Cluster>, words: &[&str]) -> Result<NodeSet, ActionError> {
+    let mut nodes = NodeSet::default();
+    for word in words {
+        let names = roles::resolve(world, word)?;
+        if !names.ends_with(|last: char| last.is_ascii_digit()) {
+            let reason = format!("“{word}” is no node. A move is heard by nodes, all or nobody");
+            return Err(if paste::has_console(world.config()) {
+                ActionError::Invalid(format!("{reason}. If “heard by” is data, put it in quotes"))
+            } else {
+                ActionError::UnknownNode(reason)
+            });
+        }
+        for name in names.split(' ') {
+            nodes.insert(node(world, name)?);
         }
     }
-    Ok(Hearers::Only(nodes))
+    Ok(nodes)
 }
 
 fn node(world: &World<Cluster>, name: &str) -> Result<NodeId, ActionError> {
@@ -191,10 +273,15 @@ fn node(world: &World<Cluster>, name: &str) -> Result<NodeId, ActionError> {
 }
 
 impl Act {
-    fn parse(world: &World<Cluster>, text: &str) -> Result<Self, ActionError> {
+    fn parse(
+        world: &World<Cluster>,
+        text: &str,
+        of_command: fn(ActionError) -> ActionError,
+    ) -> Result<Self, ActionError> {
         let lower = text.to_lowercase();
         match lower.split_whitespace().collect::<Vec<_>>()[..] {
             ["wait"] => Ok(Self::Wait),
+            ["wait", "for", "expiry", "of", name] => Ok(Self::WaitForExpiry(node(world, name)?)),
             ["wait", ..] => {
                 let reason =
                     "A wait lasts until something happens. Enter wait, or wait heard by s1 c2";
@@ -205,11 +292,46 @@ impl Act {
             ["send", id] if id.contains('>') => Self::late(world, id, Instance::Original),
             ["send", sender, ref rest @ ..] => Self::send(world, sender, rest),
             ["send"] => Err(ActionError::Invalid(SEND_USAGE.to_owned())),
-            _ => match &paste::read_plain(world, text)?[..] {
-                [line] => Ok(Self::Command(script::without_roles(world, line)?)),
+            _ => match &paste::read_plain(world, &with_plain_receiver(world.config(), text))?[..] {
+                [line] => {
+                    Self::command(world, script::without_roles(world, line)?).map_err(of_command)
+                }
                 _ => Err(ActionError::Invalid("A move begins with one command".to_owned())),
             },
         }
+    }
+
+    fn command(world: &World<Cluster>, text: String) -> Result<Self, ActionError> {
+        let choice = script::parse(world, &text)?;
+        match choice {
+            Choice::Command(node, _) | Choice::Expire(node, _) => {
+                Ok(Self::Command { node, choice, text })
+            }
+            Choice::Start(_)
+            | Choice::Deliver(_)
+            | Choice::Sync(_)
+            | Choice::DetectDisconnect(..)
+            | Choice::Fault(_) => Err(ActionError::Invalid(format!(
+                "“{text}” sends nothing to hear. Leave out “heard by”"
+            ))),
+        }
+    }
+
+    /// The word that a task has to list in `moves` to allow it.
+    pub fn verb(&self) -> Verb {
+        match self {
+            Self::Command { text, .. } => Verb::of_command(text),
+            Self::Timeout(_) => Verb::Timeout,
+            Self::Send { .. } => Verb::Send,
+            Self::Late { instance: Instance::Original, .. } => Verb::Late,
+            Self::Late { instance: Instance::Copy, .. } => Verb::Copy,
+            Self::Wait | Self::WaitForExpiry(_) => Verb::Wait,
+        }
+    }
+
+    /// Whether it only lets time pass.
+    pub const fn is_wait(&self) -> bool {
+        matches!(self, Self::Wait | Self::WaitForExpiry(_))
     }
 
     fn late(world: &World<Cluster>, id: &str, instance: Instance) -> Result<Self, ActionError> {
@@ -246,7 +368,7 @@ impl Act {
     pub(super) fn text(&self, config: &Config) -> String {
         let name = |node: NodeId| config.roster.name(node);
         match self {
-            Self::Command(line) => line.clone(),
+            Self::Command { text, .. } => text.clone(),
             Self::Timeout(node) => format!("timeout {}", name(*node)),
             Self::Send { sender, kind, up_to } => {
                 let mut words = vec!["send".to_owned(), sender.map_or("all".to_owned(), name)];
@@ -259,6 +381,20 @@ impl Act {
                 format!("send {copy}{}", fault_syntax::show_packet(*id, &name))
             }
             Self::Wait => "wait".to_owned(),
+            Self::WaitForExpiry(client) => format!("wait for expiry of {}", name(*client)),
         }
     }
+}
+
+/// `c1 put x 7, to S1` as `c1 put x 7 to s1`. In a console, those words would be data.
+fn with_plain_receiver(config: &Config, text: &str) -> String {
+    if let Some(at) = text.to_ascii_lowercase().rfind(" to ")
+        && !paste::has_console(config)
+    {
+        let receiver = text[at + " to ".len()..].trim().to_lowercase();
+        if roles::is_target(config, &receiver) {
+            return format!("{} to {receiver}", text[..at].trim_end_matches(','));
+        }
+    }
+    text.to_owned()
 }

@@ -10,22 +10,22 @@ use crate::script::ActionError;
 
 /// A choice, and the usage of the bounds after it.
 #[derive(Clone, Debug)]
-pub(super) struct Move<S: ModelCheckable> {
+pub(super) struct Transition<S: ModelCheckable> {
     pub(super) choice: Choice<S::Node>,
     pub(super) used: BoundUsage,
 }
 
-pub(super) fn all<S: ModelCheckable>(state: &State<S>, bounds: &Bounds) -> Vec<Move<S>> {
+pub(super) fn all<S: ModelCheckable>(state: &State<S>, bounds: &Bounds) -> Vec<Transition<S>> {
     let State { world, used, .. } = state;
     let enabled = world.enabled();
-    let mut moves: Vec<Move<S>> = Vec::with_capacity(enabled.len() + 1);
+    let mut moves: Vec<Transition<S>> = Vec::with_capacity(enabled.len() + 1);
     for choice in enabled {
         if let Some(used) = usage_after::<S>(&choice, *used, bounds) {
-            moves.push(Move { choice, used });
+            moves.push(Transition { choice, used });
         }
     }
     if let Some(choice) = next_command(world, *used, bounds) {
-        moves.push(Move { choice, used: used.after_command() });
+        moves.push(Transition { choice, used: used.after_command() });
     }
     add_node_faults(state, bounds, &mut moves);
     add_message_faults(state, bounds, &mut moves);
@@ -68,18 +68,22 @@ pub(super) fn next_command<S: ModelCheckable>(
 
 /// Adds crashes and restarts of servers. A power loss is added only if something written is not
 /// durable yet, since otherwise it is the same as a crash.
-fn add_node_faults<S: ModelCheckable>(state: &State<S>, bounds: &Bounds, moves: &mut Vec<Move<S>>) {
+fn add_node_faults<S: ModelCheckable>(
+    state: &State<S>,
+    bounds: &Bounds,
+    moves: &mut Vec<Transition<S>>,
+) {
     let State { world, used, .. } = state;
     let servers = S::servers(world.config());
     for node in (0..servers).map(NodeId) {
         let Some(host) = world.host(node) else { continue };
         if host.can_restart() {
-            moves.push(Move { choice: Fault::Restart(node).into(), used: *used });
+            moves.push(Transition { choice: Fault::Restart(node).into(), used: *used });
         }
         if let Some(used) = used.after_crash(bounds).filter(|_| host.is_up()) {
-            moves.push(Move { choice: Fault::Crash(node).into(), used });
+            moves.push(Transition { choice: Fault::Crash(node).into(), used });
             if !host.written.is_empty() {
-                moves.push(Move { choice: Fault::PowerLoss(node).into(), used });
+                moves.push(Transition { choice: Fault::PowerLoss(node).into(), used });
             }
         }
     }
@@ -88,13 +92,13 @@ fn add_node_faults<S: ModelCheckable>(state: &State<S>, bounds: &Bounds, moves: 
 fn add_message_faults<S: ModelCheckable>(
     state: &State<S>,
     bounds: &Bounds,
-    moves: &mut Vec<Move<S>>,
+    moves: &mut Vec<Transition<S>>,
 ) {
     let State { world, used, .. } = state;
     let mut fault = |fault: Fault, used: BoundUsage| {
         let choice = Choice::Fault(Box::new(fault));
         if world.check(&choice).is_ok() {
-            moves.push(Move { choice, used });
+            moves.push(Transition { choice, used });
         }
     };
     let (dropped, duplicated) = (used.after_drop(bounds), used.after_duplicate(bounds));

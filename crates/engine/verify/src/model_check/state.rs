@@ -9,7 +9,7 @@ use sim::{Choice, Event, Fault, FixedHasher, Reads, Step, World};
 use super::ModelCheckable;
 use super::bounds::{Bounds, BoundsError, Timeouts};
 use super::compact_state::mix;
-use super::moves::{self, Move};
+use super::moves::{self, Transition};
 use crate::monitor::{Monitor, broken_assumption};
 
 pub(super) struct State<S: ModelCheckable> {
@@ -157,7 +157,7 @@ impl<S: ModelCheckable> State<S> {
     /// Applies a step within the bounds. The error is the first unexpected violation.
     pub(super) fn take_move(
         &mut self,
-        next: &Move<S>,
+        next: &Transition<S>,
         events: &mut Vec<Event<S::Node>>,
     ) -> Result<Checked, Failure> {
         self.used = next.used;

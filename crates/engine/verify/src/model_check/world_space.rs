@@ -7,7 +7,7 @@ use sim::{Choice, Event, Reads};
 
 use super::bounds::Bounds;
 use super::explore::{StateSpace, Successor};
-use super::moves::{self, Move};
+use super::moves::{self, Transition};
 use super::path::StatePath;
 use super::state::{Checked, Failure, Fingerprints, State};
 use super::tree::{MoveIndex, StateId, Tree};
@@ -21,7 +21,7 @@ const KEPT_MAX: usize = 4_096;
 #[derive(Clone)]
 pub(super) struct Expansion<S: ModelCheckable> {
     pub(super) state: Box<State<S>>,
-    pub(super) moves: Vec<Move<S>>,
+    pub(super) moves: Vec<Transition<S>>,
 }
 
 pub(super) struct StepResult<'a, S: ModelCheckable> {

@@ -4,21 +4,40 @@
 
 use std::rc::Rc;
 
-use protocol::Micros;
-use sim::{Event, PacketId, Sentence, Step};
+use protocol::{Micros, NodeId, NodeSet};
+use sim::{Choice, Event, PacketId, Sentence, Step};
 
 use super::{ActionState, Run};
+use crate::ignored::NodeSnapshot;
 use crate::script::{ActionError, Script, SystemUnderTest};
 
 /// The steps of a move, from the state in which it was planned.
 #[derive(Clone, Debug)]
-pub struct Move<S: SystemUnderTest> {
+pub struct PlannedMove<S: SystemUnderTest> {
+    /// The move, with nodes in place of its roles.
+    pub command: S::ParsedCommand,
     /// At least one step.
     pub steps: Vec<Step<S::Node>>,
     /// The messages that it delivers.
     pub flights: Vec<Flight>,
     /// What it does, in words.
-    pub story: MoveStory,
+    pub caption: MoveCaption,
+    /// Who has made it, and who has heard it.
+    pub audience: Audience,
+}
+
+/// The part that each node has had in a move.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Audience {
+    /// The nodes whose move it is.
+    pub actors: NodeSet,
+    /// The nodes that have got its message.
+    pub heard: NodeSet,
+    /// The running nodes for which that message is late or lost. Where time passes, those that were
+    /// left out.
+    pub missed: NodeSet,
+    /// The nodes that have refused, each with the reason in two or three words.
+    pub refusals: Vec<(NodeId, &'static str)>,
 }
 
 /// The way of a message during a move. One that has waited for the move departs with it.
@@ -34,8 +53,10 @@ pub struct Flight {
 
 /// The sentences of a move.
 #[derive(Clone, Debug, Default)]
-pub struct MoveStory {
-    /// Who does what, and who hears it.
+pub struct MoveCaption {
+    /// Who does what, without a full stop.
+    pub action: Sentence,
+    /// What it sets out to do, and who hears it.
     pub act: Sentence,
     /// That with its result.
     pub summary: Sentence,
@@ -45,7 +66,7 @@ pub struct MoveStory {
     pub key_step: Option<u64>,
 }
 
-impl<S: SystemUnderTest> Move<S> {
+impl<S: SystemUnderTest> PlannedMove<S> {
     /// The times of its first and its last step.
     pub fn span(&self) -> (Micros, Micros) {
         (self.steps[0].at, self.steps[self.steps.len() - 1].at)
@@ -55,7 +76,7 @@ impl<S: SystemUnderTest> Move<S> {
 /// The move to which the last step of a run belongs.
 #[derive(Clone)]
 pub(super) struct Progress<S: SystemUnderTest> {
-    planned: Rc<Move<S>>,
+    planned: Rc<PlannedMove<S>>,
     /// The number of steps in the run before it.
     steps_before: u64,
     /// Its index in the script. `None` for an intervention.
@@ -64,14 +85,14 @@ pub(super) struct Progress<S: SystemUnderTest> {
 
 impl<S: SystemUnderTest> Run<S> {
     /// The move to which the last step belongs, and how many of its steps are made.
-    pub fn last_move(&self) -> Option<(&Rc<Move<S>>, usize)> {
+    pub fn last_move(&self) -> Option<(&Rc<PlannedMove<S>>, usize)> {
         let Progress { planned, steps_before, .. } = self.last_move.as_ref()?;
         let made = usize::try_from(self.world.steps() - steps_before).ok()?;
         (made <= planned.steps.len()).then_some((planned, made))
     }
 
     /// The move that has begun and has steps left.
-    pub fn open_move(&self) -> Option<&Move<S>> {
+    pub fn open_move(&self) -> Option<&PlannedMove<S>> {
         let (planned, made) = self.last_move()?;
         (made < planned.steps.len()).then_some(planned)
     }
@@ -82,7 +103,7 @@ impl<S: SystemUnderTest> Run<S> {
     }
 
     /// The index of the action whose move is open.
-    pub(super) fn moving_action(&self) -> Option<usize> {
+    pub fn moving_action(&self) -> Option<usize> {
         self.open_move().and(self.last_move.as_ref()?.action)
     }
 
@@ -121,7 +142,13 @@ impl<S: SystemUnderTest> Run<S> {
 
     fn apply_step_of_move(&mut self, events: &mut Vec<Event<S::Node>>) -> Step<S::Node> {
         let step = self.next_step_of_move().expect("a move is open").clone();
+        let is_command = matches!(step.choice, Choice::Command(..));
+        let before = if is_command { NodeSnapshot::of(&self.world, &step) } else { None };
+        let (action, first) = (self.moving_action(), events.len());
         self.world.apply(&step, events).expect("the step was made when the move was planned");
+        if let Some(before) = before {
+            self.ignored.extend(before.ignored(&self.world, &step, &events[first..], action));
+        }
         step
     }
 }

@@ -3,6 +3,9 @@
 use playback::{OpensAt, Simulation};
 use run_format::check::{clean_text, validate};
 use run_format::{Action, SavedRun, Solution, Trigger, normalize};
+use system_api::whiteboard::NodeId;
+use system_api::{Cluster, condition_obstacle};
+use verify::SystemUnderTest;
 use view_model::TaskState;
 
 use super::{task, win};
@@ -19,14 +22,16 @@ pub struct Draft {
     pub goal: String,
     /// Its hints. Empty ones are left out.
     pub hints: Vec<String>,
+    /// The moves that a search has found from its start, if it has.
+    pub found: Vec<String>,
 }
 
-/// The challenge that begins within a run on the whiteboard. The later moves are its solution, if they
-/// reach the goal. The error is a message for the user.
+/// The challenge that begins within a run on the whiteboard. The later moves are its solution if they
+/// reach the goal, and else those that were found. The error is a message for the user.
 pub fn from_moves(played: &Simulation, draft: &Draft) -> Result<SavedRun, String> {
     let condition = normalize::condition(&draft.condition);
     if condition.is_empty() {
-        return Err("Enter the condition that wins".to_owned());
+        return Err("Choose a goal".to_owned());
     }
     let goal = match clean_text(&draft.goal) {
         goal if goal.is_empty() => format!("Make this happen: {condition}."),
@@ -36,8 +41,8 @@ pub fn from_moves(played: &Simulation, draft: &Draft) -> Result<SavedRun, String
     let entered = played.interventions();
     let (setup, later) = entered.split_at(draft.start.min(entered.len()));
     let immediately = || Trigger::When(Trigger::IMMEDIATELY.to_owned());
-    let first_move =
-        played.whiteboard().moves().first().map_or(entered.len(), |made| made.intervention);
+    let first_move = played.whiteboard().moves().first().and_then(|made| made.intervention);
+    let first_move = first_move.unwrap_or(entered.len());
     let was_live = entered.iter().skip(first_move).any(|it| it.command == "live");
     for (index, intervention) in setup.iter().enumerate() {
         // What was done while the clock ran depends on its time.
@@ -68,12 +73,52 @@ pub fn from_moves(played: &Simulation, draft: &Draft) -> Result<SavedRun, String
     validate(&run).map_err(|error| error.to_string())?;
 
     let commands: Vec<String> = later.iter().map(|it| it.command.clone()).collect();
-    let mut simulation = crate::open(&run)?;
+    // The author has written no action, so its number would not help.
+    let without_action = |error: String| match error.split_once(": ") {
+        Some((action, reason)) if action.starts_with("Action ") => {
+            format!("{}. Choose a goal from the list", reason.split(". ").next().unwrap_or(reason))
+        }
+        Some(_) | None => error,
+    };
+    let mut simulation = crate::open(&run).map_err(without_action)?;
+    super::solve::require_sound(&simulation).map_err(without_action)?;
     if tasks::attempt(&mut simulation, &commands[..0])?.state == TaskState::Solved {
         return Err("The goal is reached at the start. Let it start earlier".to_owned());
     }
     let solver = simulation.solver().ok_or("A challenge has to start on the whiteboard")?;
     let length = (1..=commands.len()).find(|length| solver.is_solved_by(&commands[..*length]));
-    run.script[index].solution.commands = commands[..length.unwrap_or(0)].to_vec();
+    run.script[index].solution.commands = match length {
+        Some(length) => commands[..length].to_vec(),
+        None if solver.is_solved_by(&draft.found) => draft.found.clone(),
+        None => Vec::new(),
+    };
     Ok(run)
+}
+
+/// The goals that an author can choose, in two groups with their titles.
+pub fn goals(simulation: &Simulation) -> Vec<(&'static str, Vec<String>)> {
+    let config = simulation.setup().config();
+    let spec = config.system.spec();
+    let values = spec.playground.map_or_default(|playground| playground.examples);
+    let mut states = Vec::new();
+    for kind in spec.whiteboard.goals {
+        for example in kind.examples {
+            let mut texts: Vec<String> =
+                values.iter().map(|value| example.replace("{value}", value)).collect();
+            texts.dedup();
+            for text in texts {
+                let nodes = (0..config.roster.count()).map(NodeId).filter(|node| {
+                    config.roster.group(*node).is_some_and(|it| kind.prefixes.contains(&it.prefix))
+                });
+                states.extend(nodes.map(|node| format!("{} {text}", config.roster.name(node))));
+            }
+        }
+    }
+    // Another deployment may lack a node that an example names.
+    states.retain(|state| {
+        Cluster::condition(config, state).is_ok() && condition_obstacle(config, state).is_none()
+    });
+    let monitors = config.system.invariants(config);
+    let violations = monitors.iter().map(|monitor| Trigger::violation_of(monitor.property().name));
+    vec![("A node reaches a state", states), ("A promise is broken", violations.collect())]
 }

@@ -3,6 +3,7 @@
 use playback::{RunEdit, Seek, Simulation, Solver};
 use run_format::{SavedRun, file};
 use serde::{Deserialize, Serialize};
+use view_model::Warning;
 
 use crate::decks::tasks;
 
@@ -17,8 +18,8 @@ const TIMED_COST: u64 = 30;
 /// Who asks for a solution.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Purpose {
-    /// An author wants a shortest one, and allows this many moves to be tried.
-    Shortest(u64),
+    /// An author wants a short one, and allows this many moves to be tried.
+    Author(u64),
     /// A reader wants any, even if that takes back some moves.
     Hint,
 }
@@ -34,10 +35,6 @@ pub struct SearchRequest {
 /// How far a search has come.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SearchProgress {
-    /// No solution has this many moves or fewer.
-    pub depth: usize,
-    /// The same with late messages, if those have a search of their own.
-    pub late_depth: Option<usize>,
     /// The number of moves that were tried.
     pub tried: u64,
     /// Whether the search has ended.
@@ -70,9 +67,8 @@ impl Purpose {
 impl SearchProgress {
     /// What to say if nothing was found. That proves nothing, so it never says more.
     pub fn failure(&self) -> String {
-        let moves = if self.depth == 1 { "move" } else { "moves" };
-        let late = self.late_depth.map(|depth| format!(", or {depth} with late messages"));
-        format!("Nothing was found: not within {} {moves}{}.", self.depth, late.unwrap_or_default())
+        let moves = if self.tried == 1 { "move" } else { "moves" };
+        format!("Nothing was found after trying {} {moves}. There may still be a way.", self.tried)
     }
 }
 
@@ -80,8 +76,7 @@ impl SearchProgress {
 #[expect(missing_debug_implementations, reason = "it holds many worlds")]
 pub struct Search {
     simulation: Simulation,
-    /// They take turns. The second, if there is one, has late messages.
-    solvers: Vec<Solver>,
+    solver: Solver,
     purpose: Purpose,
     /// The most moves to try from the present position.
     tried_max: u64,
@@ -96,39 +91,32 @@ impl Search {
     pub fn new(SearchRequest { run, purpose }: &SearchRequest) -> Result<Self, String> {
         let run = run_format::read(run)?;
         let mut simulation = crate::open(&SavedRun { position: None, ..run })?;
+        require_sound(&simulation)?;
         tasks::seek_task(&mut simulation)?;
         while simulation.interventions_made() < simulation.interventions().len() {
             simulation.seek(Seek::Step, 1);
         }
-        let solvers = solvers_of(&simulation)?;
+        let solver = simulation.solver();
+        let solver = solver.ok_or("The search needs a task that is open on the whiteboard")?;
         let tried_max = match purpose {
-            Purpose::Shortest(tried_max) => *tried_max,
+            Purpose::Author(tried_max) => *tried_max,
             Purpose::Hint => HINT_MOVES_MAX / cost_of_move(&simulation),
         };
-        let may_use_written = *purpose == Purpose::Hint;
-        Ok(Self {
-            simulation,
-            solvers,
-            purpose: *purpose,
-            tried_max,
-            tried_before: 0,
-            may_use_written,
-        })
+        let purpose = *purpose;
+        Ok(Self { simulation, solver, purpose, tried_max, tried_before: 0, may_use_written: true })
     }
 
-    /// Tries about this many more moves, or fewer where they cost more.
+    /// Tries this many more moves, or fewer where they cost more.
     pub fn advance(&mut self, moves: u64) -> SearchProgress {
-        let until = self.tried() + moves.div_ceil(cost_of_move(&self.simulation));
+        let until = self.solver.tried() + moves.div_ceil(cost_of_move(&self.simulation));
         let mut commands = None;
-        while commands.is_none() && self.tried() < until && !self.is_spent() {
+        while commands.is_none() && self.solver.tried() < until && !self.is_spent() {
             commands = self.step();
         }
         let kept = self.simulation.interventions_made();
         let is_spent = self.is_spent();
         let mut progress = SearchProgress {
-            depth: self.solvers[0].depth(),
-            late_depth: self.solvers.get(1).map(Solver::depth),
-            tried: self.tried_before + self.tried(),
+            tried: self.tried_before + self.solver.tried(),
             is_finished: commands.is_some() || is_spent,
             advice: commands.map(|commands| Advice { kept, commands }),
         };
@@ -138,26 +126,25 @@ impl Search {
         progress
     }
 
-    /// Expands one state. Only counts decide what comes next, so the slices change no advice.
+    /// Tries one move. Only counts decide what comes next, so the slices change no advice.
     fn step(&mut self) -> Option<Vec<String>> {
-        let open = self.solvers.iter_mut().filter(|solver| !solver.is_exhausted());
-        if let Some(commands) = open.min_by_key(|solver| solver.tried())?.advance() {
-            return Some(commands);
+        if let Some(found) = self.solver.advance() {
+            let written = self.rest_of_solution().filter(|written| written.len() < found.len());
+            return written.or(Some(found));
         }
-        let is_due =
-            FIRST_MOVES / cost_of_move(&self.simulation) <= self.tried() || self.is_spent();
-        if is_due && std::mem::take(&mut self.may_use_written) {
+        // A reader should not wait, but an author has asked for a search.
+        let is_due = match self.purpose {
+            Purpose::Hint => self.solver.tried() >= FIRST_MOVES / cost_of_move(&self.simulation),
+            Purpose::Author(_) => false,
+        };
+        if (is_due || self.is_spent()) && std::mem::take(&mut self.may_use_written) {
             return self.rest_of_solution();
         }
         None
     }
 
     fn is_spent(&self) -> bool {
-        self.tried_max <= self.tried() || self.solvers.iter().all(Solver::is_exhausted)
-    }
-
-    fn tried(&self) -> u64 {
-        self.solvers.iter().map(Solver::tried).sum()
+        self.solver.tried() >= self.tried_max || self.solver.is_exhausted()
     }
 
     /// Searches to the end.
@@ -170,19 +157,19 @@ impl Search {
         }
     }
 
-    /// The shortest end of the written solution that wins from here, which spares a reader the wait.
+    /// The shortest end of the written solution that wins from here.
     fn rest_of_solution(&self) -> Option<Vec<String>> {
         let script = self.simulation.script();
         let written = &script.actions()[script.task()?.action].solution.commands;
         let mut ends = (0..written.len()).rev().map(|start| &written[start..]);
-        ends.find(|end| self.solvers[0].is_solved_by(end)).map(<[String]>::to_vec)
+        ends.find(|end| self.solver.is_solved_by(end)).map(<[String]>::to_vec)
     }
 
     /// Goes on from the position before the last move, if there is one.
     fn take_back(&mut self) -> Option<()> {
         self.simulation.change(RunEdit::Undo).ok()?;
-        self.tried_before += self.tried();
-        self.solvers = solvers_of(&self.simulation).ok()?;
+        self.tried_before += self.solver.tried();
+        self.solver = self.simulation.solver()?;
         self.tried_max = EARLIER_MOVES_MAX / cost_of_move(&self.simulation);
         self.may_use_written = true;
         Some(())
@@ -190,12 +177,13 @@ impl Search {
 }
 
 fn cost_of_move(simulation: &Simulation) -> u64 {
-    if simulation.setup().config().system.spec().whiteboard.is_timed { TIMED_COST } else { 1 }
+    if simulation.setup().config().system.spec().whiteboard.is_timed() { TIMED_COST } else { 1 }
 }
 
-fn solvers_of(simulation: &Simulation) -> Result<Vec<Solver>, String> {
-    let solver =
-        simulation.solver().ok_or("The search needs a task that is open on the whiteboard")?;
-    let with_late_messages = solver.with_late_messages();
-    Ok(std::iter::once(solver).chain(with_late_messages).collect())
+/// Refuses a run whose goal or moves name something that it lacks. No search could help with that.
+pub(super) fn require_sound(simulation: &Simulation) -> Result<(), String> {
+    match simulation.setup().warnings().into_iter().find(Warning::withholds_verdict) {
+        Some(warning) => Err(warning.message),
+        None => Ok(()),
+    }
 }

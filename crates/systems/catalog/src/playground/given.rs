@@ -11,6 +11,35 @@ pub fn hooks(run: &SavedRun) -> Option<&'static GivenState> {
     crate::require_system(&run.system).ok()?.system.spec().given_state
 }
 
+/// The run that is given the logs which a script of moves leaves. `None` if the run has no moves, has
+/// a given state already, or its system takes no logs. The error is a message for the user.
+pub fn after_moves(run: &SavedRun) -> Result<Option<SavedRun>, String> {
+    let given = crate::require_system(&run.system)?.system.spec().given_state;
+    let takes_logs = given.is_some_and(|given| given.notation == run_format::given::Notation::Logs);
+    if !takes_logs || !run.may_use_whiteboard() || !rows(run).is_empty() {
+        return Ok(None);
+    }
+    let mut simulation = crate::open(run)?;
+    crate::decks::seek_time(&mut simulation, crate::length_us(run));
+    let mut logs = Vec::new();
+    for panel in simulation.scene(scene::Window::default()).panels {
+        let scene::Panel::Log(log) = panel else { continue };
+        for row in log.rows {
+            if row.cells.len() as u64 != row.length {
+                return Err(
+                    "These logs are too long, or compacted. Enter them as `logs`".to_owned()
+                );
+            }
+            let terms: Vec<String> = row.cells.iter().map(|cell| cell.term.to_string()).collect();
+            logs.push(if terms.is_empty() { EMPTY_ROW.to_owned() } else { terms.join(" ") });
+        }
+    }
+    let mut given = SavedRun::new(&run.system);
+    replace(&mut given, &logs.iter().map(String::as_str).collect::<Vec<_>>())?;
+    remove_spares(&mut given);
+    Ok(Some(given))
+}
+
 /// The rows of the given state. There are none if the run starts from empty disks.
 pub fn rows(run: &SavedRun) -> Vec<&str> {
     let Some(given) = hooks(run) else { return Vec::new() };

@@ -51,7 +51,7 @@ fn random_attempt(run: &SavedRun, seed: u64) -> Simulation {
         }
     }
     // A wait has hundreds of steps.
-    let is_timed = simulation.setup().config().system.spec().whiteboard.is_timed;
+    let is_timed = simulation.setup().config().system.spec().whiteboard.is_timed();
     let tries_max = if is_timed { 20 } else { 200 };
     let mut solver = simulation.solver().expect("the task is open");
     while solver.tried() < tries_max && !solver.is_exhausted() {

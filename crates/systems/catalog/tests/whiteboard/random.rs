@@ -40,7 +40,7 @@ pub(crate) fn random_command(sim: &Simulation, rng: &mut Rng) -> Option<String> 
                 if hearers == offer.audience { Hearers::All } else { Hearers::Only(hearers) };
             let options =
                 Options { holds_replies: rng.below(10) == 0, holds_disks: rng.below(10) == 0 };
-            let act = Verbs::fill(&offer.command, whiteboard.example()).unwrap();
+            let act = Verbs::fill(&offer.command, &whiteboard.example()).unwrap();
             Some(move_text(world.config(), &act, hearers, options))
         }
     }

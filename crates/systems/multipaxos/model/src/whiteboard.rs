@@ -1,9 +1,10 @@
 //! The moves of Multi-Paxos: Run for leader, Write, and Send the log.
 
-use system_api::Button;
-use system_api::whiteboard::{Phase, Whiteboard};
+use multipaxos::{BallotReason, Note, ValueSource};
+use system_api::whiteboard::{Phase, WhiteboardSpec};
+use system_api::{Button, NodeConditions};
 
-pub(crate) const WHITEBOARD: Whiteboard = Whiteboard {
+pub(crate) const WHITEBOARD: WhiteboardSpec = WhiteboardSpec {
     // Without a session, a client gives up a write at its first timeout.
     settings: &[("clients", "1"), ("sessions", "off")],
     phases: &[
@@ -21,6 +22,16 @@ pub(crate) const WHITEBOARD: Whiteboard = Whiteboard {
     ],
     election_timer: Some("election"),
     log_timer: Some(("heartbeat", 1)),
+    is_attempt: |note| {
+        matches!(
+            note.get(),
+            Note::Prepared {
+                reason: BallotReason::NoLeader | BallotReason::TimedOut | BallotReason::Manual,
+                ..
+            } | Note::Proposed { source: ValueSource::Queue, .. }
+        )
+    },
     sentences: include_str!("whiteboard.txt"),
-    ..Whiteboard::PLAIN
+    goals: &[NodeConditions { prefixes: &["s"], examples: &["leads", "executed 1", "executed 2"] }],
+    ..WhiteboardSpec::PLAIN
 };

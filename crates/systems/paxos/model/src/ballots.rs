@@ -49,7 +49,7 @@ pub(crate) fn round_event(note: &Note) -> Option<RoundEvent> {
 }
 
 /// The ballot table and the quorums. “Chosen” has the same meaning here as in the invariants.
-pub(crate) fn panels(config: &Config, Observed { rounds, custom }: &Observed) -> Vec<Panel> {
+pub(crate) fn panels(config: &Config, Observed { rounds, custom, .. }: &Observed) -> Vec<Panel> {
     let paxos::Config { acceptors, quorums: sizes, .. } = *core_config(config);
     let history = custom.get::<History>();
     let chosen = || history.into_iter().flat_map(|history| history.chosen(core_config(config)));

@@ -46,6 +46,11 @@ impl CommandLine for Paxos {
             let ballot = own_ballot(config, node, ballot).map_err(ActionError::Invalid)?;
             return Ok(config.command(Command::Prepare(ballot)));
         }
+        if let ["propose", value] | ["propose", value, "to", _] = tokens[..]
+            && let Err(error) = value.parse::<paxos::Value>()
+        {
+            return Err(ActionError::Invalid(format!("The value “{value}” {error}")));
+        }
         let parsed = command(config, node, &tokens).map(|command| config.command(command));
         parsed.ok_or_else(|| system_api::unknown_command(self, config, node))
     }

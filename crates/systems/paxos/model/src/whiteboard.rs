@@ -1,9 +1,9 @@
 //! The moves of Paxos: Prepare, with a value, and Accept.
 
-use system_api::Button;
-use system_api::whiteboard::{Phase, Whiteboard};
+use system_api::whiteboard::{Phase, WhiteboardSpec};
+use system_api::{Button, NodeConditions};
 
-pub(crate) const WHITEBOARD: Whiteboard = Whiteboard {
+pub(crate) const WHITEBOARD: WhiteboardSpec = WhiteboardSpec {
     phases: &[Phase::new("Repeat Prepare", &["prepare"]), Phase::new("Accept", &["accept"])],
     moves: &[
         Button::only_first("{client} propose {value} to {node}", "p", "Prepare"),
@@ -15,5 +15,9 @@ pub(crate) const WHITEBOARD: Whiteboard = Whiteboard {
     listeners: Some("l"),
     alike: Some("a"),
     sentences: include_str!("whiteboard.txt"),
-    ..Whiteboard::PLAIN
+    goals: &[
+        NodeConditions { prefixes: &["s", "a"], examples: &["accepted {value}"] },
+        NodeConditions { prefixes: &["s", "l"], examples: &["learned {value}"] },
+    ],
+    ..WhiteboardSpec::PLAIN
 };

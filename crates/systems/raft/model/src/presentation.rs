@@ -38,10 +38,14 @@ impl Presentation for RaftKv {
     fn key_note_values(
         &self,
         world: &World<Cluster>,
-        _: &Observed,
+        observed: &Observed,
         node: NodeId,
         note: &system_api::Note,
     ) -> Data {
+        // An earlier leader may have committed what this one cannot.
+        if let Note::Raft(raft::Note::NotCommitted { at, .. }) = note.get() {
+            return system_api::data! { is_committed: at.index.0 <= observed.committed };
+        }
         if let Note::Server(ServerNote::Filtered { request, index, .. }) = note.get() {
             return system_api::data! { survivor: earlier_entry(world, node, request, index.0, 1) };
         }

@@ -2,14 +2,14 @@
 
 use std::ops::RangeInclusive;
 
-use kv_server::Message;
+use kv_server::{Message, Note, ServerNote};
 use sim::{PacketId, World};
-use system_api::whiteboard::{LogParts, Phase, Whiteboard};
-use system_api::{Button, Cluster};
+use system_api::whiteboard::{LogParts, Phase, WhiteboardSpec};
+use system_api::{Button, Cluster, NodeConditions};
 
 use crate::system::RaftKv;
 
-pub(crate) const WHITEBOARD: Whiteboard = Whiteboard {
+pub(crate) const WHITEBOARD: WhiteboardSpec = WhiteboardSpec {
     // Without a session, a client gives up a write at its first timeout.
     settings: &[
         ("noop", "off"),
@@ -36,12 +36,23 @@ pub(crate) const WHITEBOARD: Whiteboard = Whiteboard {
     alike: Some("s"),
     election_timer: Some("election"),
     log_timer: Some(("heartbeat", 1)),
+    is_attempt: |note| {
+        matches!(
+            note.get(),
+            Note::Raft(raft::Note::Campaigned { .. } | raft::Note::PreCampaigned { .. })
+                | Note::Server(ServerNote::Accepted { .. })
+        )
+    },
     log: Some(LogParts {
         length: |world, node| raft_view::log_of::<RaftKv>(world, node).len(),
         added,
     }),
     sentences: include_str!("whiteboard.txt"),
-    ..Whiteboard::PLAIN
+    goals: &[NodeConditions {
+        prefixes: &["s"],
+        examples: &["leads", "entries 1", "entries 2", "committed 1", "committed 2"],
+    }],
+    ..WhiteboardSpec::PLAIN
 };
 
 /// A follower that rejects a message adds nothing, and the leader needs that reply to back up.

@@ -10,6 +10,24 @@ use crate::has_raft::{HasRaft, server, servers};
 /// A file for [`KeyNotes`](system_api::KeyNotes).
 pub const KEY_NOTES: &str = include_str!("key_notes.txt");
 
+/// Raft's part of [`Timing::ends_wait`](system_api::whiteboard::Timing::ends_wait).
+pub const ENDS_WAIT: &[&str] = &[
+    "won",
+    "campaigned",
+    "pre_campaigned",
+    "refused_vote why.log_behind",
+    "heard_refusal rivals",
+    "heard_refusal by_majority",
+    "stepped_down led=true",
+    "lost_quorum",
+    "stored dropped_from",
+    "stored was_behind=true",
+    "installed_snapshot",
+    "transfer_aborted has_taken_over=false",
+    "refused_append why.no_match",
+    "backed_up",
+];
+
 /// See [`system_api::Presentation::key_note_values`].
 #[expect(clippy::wildcard_enum_match_arm, reason = "the other notes have all that they need")]
 pub fn key_note_values<T: HasRaft>(world: &World<Cluster>, node: NodeId, note: &Note) -> Data {

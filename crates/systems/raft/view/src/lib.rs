@@ -36,7 +36,7 @@ pub use fuzzing::{
 };
 pub use has_raft::{HasRaft, disk, has_spare_servers, leader, log_of, server, servers};
 pub use invariants::{Changes, LEADERSHIP, LOG, OUTPUT, ServerLog, invariants, touched_server};
-pub use key_notes::{KEY_NOTES, key_note_values};
+pub use key_notes::{ENDS_WAIT, KEY_NOTES, key_note_values};
 pub use kinds::{KINDS, kind, sends};
 pub use log_panel::{discarded, log_panel};
 pub use menu::{admin_actions, ignores_timeout};

@@ -31,8 +31,17 @@ pub(crate) fn read(
             |(session, _): (zookeeper::SessionId, u64)| Some((session.0, observed.owner(session)?));
         sessions.update(server.applied().0, server.tree().sessions().filter_map(owned));
     }
-    let mut readings =
-        contention(world, world.config().roster.clients().filter_map(|it| claim(world, it)));
+    // A client whose session has expired is in no queue any more, whatever it believes.
+    let has_expired = |node: NodeId| {
+        let session = client(world, node).and_then(|client| client.session());
+        session.zip(newest).is_some_and(|(session, server)| {
+            server.tree().sessions().all(|(open, _)| open != session.id)
+        })
+    };
+    let claims = world.config().roster.clients().filter_map(|node| claim(world, node));
+    let claims =
+        claims.filter(|(node, _, claim)| !matches!(claim, Claim::Waits(_)) || !has_expired(*node));
+    let mut readings = contention(world, claims);
     readings.extend(sessions.reading(SessionKind::Session));
     readings
 }

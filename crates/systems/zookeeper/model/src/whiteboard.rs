@@ -1,8 +1,8 @@
 //! ZooKeeper's moves: a client's next request, and its notification. The servers agree by themselves.
 
 use protocol::Micros;
-use system_api::whiteboard::{Mover, Phase, Whiteboard};
-use system_api::{Button, Config};
+use system_api::whiteboard::{Mover, Phase, Timing, WhiteboardSpec};
+use system_api::{Button, Config, NodeConditions};
 use zookeeper::{CreateMode, Message, Op, ToServer, Watch};
 
 use crate::system::core_config;
@@ -29,7 +29,20 @@ fn quiet_after(config: &Config) -> Micros {
     Micros(limits_us + zab.notification_max.0 + session_ms * 1_000)
 }
 
-pub(crate) const WHITEBOARD: Whiteboard = Whiteboard {
+/// See [`Timing::ends_wait`].
+const ENDS_WAIT: &[&str] = &[
+    "acts",
+    "expired",
+    "expired_here",
+    "found_own",
+    "not_its_own",
+    "released",
+    "established",
+    "watched",
+    "heard",
+];
+
+pub(crate) const WHITEBOARD: WhiteboardSpec = WhiteboardSpec {
     phases: &[
         Phase {
             has: |sent| matches!(op(sent), Some(Op::Create { mode: CreateMode::Ephemeral, .. })),
@@ -61,10 +74,14 @@ pub(crate) const WHITEBOARD: Whiteboard = Whiteboard {
     moves: &[
         Button::only_first("elect /election", "c", "Run for leader"),
         Button::only_first("release", "c", "Resign"),
-        Button::only_first("wait", "c", "Let its session expire"),
+        Button::only_first("wait for expiry of {node}", "c", "Let its session expire"),
     ],
-    is_timed: true,
-    quiet_after: Some(quiet_after),
+    timing: Some(Timing {
+        ends_wait: &[ENDS_WAIT],
+        expiry: Some("expired"),
+        quiet_after: Some(quiet_after),
+    }),
     sentences: include_str!("whiteboard.txt"),
-    ..Whiteboard::PLAIN
+    goals: &[NodeConditions { prefixes: &["c"], examples: &["acts", "waits", "lost"] }],
+    ..WhiteboardSpec::PLAIN
 };

@@ -1,6 +1,7 @@
 //! The questions and tasks of the script: which one is open, and whether a task is solved.
 
 use protocol::NodeSet;
+use run_format::verbs::{AllowedMoves, Verb};
 use run_format::{Action, Trigger};
 use sim::World;
 use system_api::Cluster;
@@ -46,9 +47,14 @@ impl<'a> ScriptProgress<'a> {
         is_task.then_some(Task { action, goal, deadline_us, state })
     }
 
-    /// Whether the open task, if there is one, lets the reader enter this command.
-    pub fn offers(self, command: &str) -> bool {
-        self.open_task().is_none_or(|task| self.saved.script[task].solution.offers(command))
+    /// What the open task, if there is one, lets the reader do.
+    pub fn allowed_moves(self) -> AllowedMoves {
+        self.open_task().map_or_default(|task| self.saved.script[task].solution.allowed_moves())
+    }
+
+    /// Whether that includes this verb.
+    pub fn allows(self, verb: &Verb) -> bool {
+        self.allowed_moves().allows(verb)
     }
 
     /// Whether the reader has intervened since the open task was set.

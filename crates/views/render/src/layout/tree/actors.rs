@@ -152,7 +152,7 @@ impl<'a> State<'a> {
             watches.any(|watch| watch.notification.is_some())
         });
         let watcher = watcher.map(|(_, watcher)| watcher);
-        let is_notified = has_fired || watcher.is_some_and(|watcher| watcher.woken_by.is_some());
+        let is_notified = watcher.is_some_and(|watcher| watcher.woken_by.is_some());
         let is_cut_off = match watcher {
             Some(_) => is_cut_off(scene, frame, actor.id),
             // The region of a server shows that it is alone.
@@ -163,6 +163,7 @@ impl<'a> State<'a> {
             Lifecycle::Crashed => ("crashed", Tone::Bad),
             Lifecycle::Wiped => ("disk lost", Tone::Bad),
             Lifecycle::Paused => (&*actor.role, Tone::Warning),
+            Lifecycle::Up if has_fired => ("Being notified", Tone::Warning),
             Lifecycle::Up if is_notified => ("Notified", Tone::Warning),
             Lifecycle::Up => (
                 &*actor.role,
