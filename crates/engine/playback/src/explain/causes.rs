@@ -1,5 +1,5 @@
 //! Finds the causes of a violation or of an interval of a lane, by replaying the run without each
-//! candidate: a fault, a lost message, a command, the injected bug or a setting.
+//! candidate: a fault, a lost message, a command, a move, a node that did not hear one, the injected bug or a setting.
 //!
 //! `subject` chooses what to explain, which is mostly a `period`. A [`CauseTest`] first records the
 //! run up to it (`record`, `decisions`, `attempts`). Then `search` asks for one replay after another,
@@ -24,7 +24,8 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::Micros;
-use run_format::{DisplayNames, SavedRun};
+use run_format::check::TIME_US_MAX;
+use run_format::{DisplayNames, Intervention, SavedRun};
 use system_api::{Cluster, SystemRef};
 use verify::Run;
 
@@ -43,6 +44,7 @@ use crate::input::host::ProgramClock;
 use crate::observe::lanes::LaneRecorder;
 use crate::observe::replay::{Observation, Observer, Replay};
 use crate::simulation::Simulation;
+use crate::timeline::moves::MoveKind;
 
 /// The work of opening a run, in steps.
 const OPENING_WORK: u64 = 200;
@@ -52,6 +54,8 @@ pub struct CauseTest {
     system: SystemRef,
     effect: Effect,
     record: Record,
+    /// The commands that follow the event on the whiteboard.
+    later_moves: Vec<String>,
     decisions: Decisions,
     attempts: Attempts,
     /// The replay in progress. None once the test has ended.
@@ -85,16 +89,20 @@ impl CauseTest {
     pub fn start(simulation: &Simulation, subject: &Subject) -> Option<Self> {
         let effect = Effect::of(simulation, subject)?;
         let timeline = simulation.timeline();
-        let system = timeline.playhead().world().config().system;
+        let config = timeline.playhead().world().config().clone();
+        let system = config.system;
         let saved = SavedRun { until_us: effect.at.0, ..timeline.save(OpensAt::Start) };
         let purpose = Purpose::Recording(Recorder::default());
+        let later = timeline.history().moves.0.iter().filter(|made| made.first.step > effect.step);
+        let later = later.take_while(|made| made.kind != MoveKind::Opening);
         Some(Self {
             system,
+            later_moves: later.map(|made| made.command.clone()).collect(),
             experiment: PendingReplay::open(system, &saved, &effect, purpose),
             decisions: Decisions::new(effect.period().map_or(0, Period::first_step)),
             attempts: Attempts::default(),
+            record: Record::new(saved, config, effect.is_violation()),
             effect,
-            record: Record::new(saved),
             results: BTreeMap::new(),
             conclusions: Conclusions::default(),
             work: 0,
@@ -195,6 +203,9 @@ impl CauseTest {
             names: names.clone(),
             ..self.variant(&trial)
         };
+        if self.record.ends_on_whiteboard && self.effect.is_violation() {
+            run.until_us = 0;
+        }
         // Without a setting, the run may have fewer nodes.
         crate::input::names::drop_unused_names(self.system, &mut run);
         run
@@ -202,6 +213,19 @@ impl CauseTest {
 
     fn variant(&self, trial: &Trial) -> SavedRun {
         let is_setting = |it: &usize| self.record.candidates[*it].kind == CauseKind::Setting;
+        // A replay of moves ends by itself, however much longer a setting makes its waits.
+        if self.record.ends_on_whiteboard && self.effect.is_violation() {
+            let mut run = SavedRun { until_us: TIME_US_MAX, ..self.record.variant(trial) };
+            // A setting that only puts the violation off to a later move is not its cause.
+            if let Some(last) = run.interventions.last().cloned()
+                && trial.removed.iter().all(is_setting)
+            {
+                for (nth, command) in (last.nth + 1..).zip(self.later_moves.clone()) {
+                    run.interventions.push(Intervention { at_us: last.at_us, nth, command });
+                }
+            }
+            return run;
+        }
         let until = match trial.seed_offset == 0 && trial.removed.iter().any(is_setting) {
             true => self.effect.horizon_with_defaults(),
             false => self.effect.horizon(),
@@ -224,7 +248,17 @@ impl CauseTest {
             Purpose::Trial(trial) => {
                 let moment = |candidate: &usize| self.record.candidates[*candidate].moment;
                 let removed: Vec<_> = trial.removed.iter().map(moment).collect();
-                let occurrence = self.effect.occurrence(replay.run(), lanes.as_ref(), &removed);
+                let mut occurrence = self.effect.occurrence(replay.run(), lanes.as_ref(), &removed);
+                // A setting is to blame only if the same moves can be played without it.
+                let is_setting =
+                    |it: &usize| self.record.candidates[*it].kind == CauseKind::Setting;
+                if occurrence == Occurrence::Absent
+                    && self.record.ends_on_whiteboard
+                    && trial.removed.iter().all(is_setting)
+                    && !replay.run().skipped().is_empty()
+                {
+                    occurrence = Occurrence::Inconclusive;
+                }
                 self.results.insert(trial, occurrence);
             }
         }

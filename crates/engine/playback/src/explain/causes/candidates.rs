@@ -4,7 +4,9 @@ use protocol::NodeId;
 use run_format::{Intervention, SavedRun};
 use sim::delay::Delay;
 use sim::{Choice, Fault, PacketId, Sentence, World, sentence};
+use system_api::whiteboard::{Hearers, Move, stored_text};
 use system_api::{Cluster, Config, Node};
+use verify::PlannedMove;
 use view_model::{Bug, SettingForm, SettingKind};
 
 use super::report::CauseKind;
@@ -25,12 +27,16 @@ pub(super) struct Candidate {
     /// Whether it makes the network lose some messages, so that it is of interest which.
     pub(super) is_lossy: bool,
     pub(super) changes_members: bool,
+    /// Whether it happened on the whiteboard, where nothing is a matter of timing.
+    pub(super) is_by_hand: bool,
 }
 
 /// How a replay omits a candidate.
 pub(super) enum Removal {
     /// It skips the recorded action with this index.
     Action(usize),
+    /// This node hears the recorded move with this index.
+    LeavingOut(usize, NodeId),
     /// It delivers the message, with this intervention.
     Delivery(Intervention),
     /// It has the defaults of the settings with these keys.
@@ -61,16 +67,19 @@ impl Candidate {
             removal,
             is_lossy,
             changes_members: false,
+            is_by_hand: false,
         }
     }
 }
 
-/// The kind of an action as a cause. None for a repair, and for a step that is scheduled by hand.
+/// The kind of an action as a cause. None for a repair, a step that is scheduled by hand, and the way
+/// to or from the whiteboard.
 pub(super) fn action_kind(config: &Config, choice: &Choice<Node>) -> Option<CauseKind> {
     match choice {
         Choice::Fault(fault) if fault.is_repair() || matches!(**fault, Fault::DeliverNow(_)) => {
             None
         }
+        Choice::Fault(fault) if matches!(**fault, Fault::Whiteboard | Fault::Live) => None,
         Choice::Fault(fault) if matches!(**fault, Fault::Drop(_)) => Some(CauseKind::LostMessage),
         Choice::Fault(_) => Some(CauseKind::Fault),
         Choice::Command(_, command) => match config.harmless_command(command) {
@@ -82,6 +91,41 @@ pub(super) fn action_kind(config: &Config, choice: &Choice<Node>) -> Option<Caus
             None
         }
     }
+}
+
+/// The move that has begun with the last step, and each node that it leaves out. `index` is that of its
+/// recorded action.
+pub(super) fn of_move(
+    world: &World<Cluster>,
+    planned: &PlannedMove<Cluster>,
+    made: &Move,
+    index: usize,
+) -> Vec<Candidate> {
+    let candidate = |kind, text, name, removal| Candidate {
+        kind,
+        text,
+        name,
+        moment: Some((world.steps(), world.now().0)),
+        removal,
+        is_lossy: false,
+        changes_members: false,
+        is_by_hand: true,
+    };
+    let name = format!("“{}”", stored_text(world.config(), made));
+    let text = planned.caption.summary.clone();
+    let mut candidates = vec![candidate(CauseKind::Command, text, name, Removal::Action(index))];
+    let Hearers::Only(hearers) = made.hearers else { return candidates };
+    for node in planned.audience.missed.without(hearers).iter() {
+        let text = if made.act.is_wait() {
+            sentence!(world, "{} is out of touch while time passes.", node)
+        } else {
+            sentence!(world, "{} does not hear it when {}.", node, planned.caption.action)
+        };
+        let name = format!("leaving out {}", world.display_name(node));
+        let removal = Removal::LeavingOut(index, node);
+        candidates.push(candidate(CauseKind::LostMessage, text, name, removal));
+    }
+    candidates
 }
 
 /// The message that a fault acts on, and what becomes of it.

@@ -1,16 +1,18 @@
 //! Records the actions of a run up to the event, and builds its variants without some candidates.
 
 use std::collections::{BTreeMap, VecDeque};
+use std::rc::Rc;
 
-use protocol::Micros;
+use protocol::{Micros, NodeSet};
 use run_format::{Action, Intervention, SavedRun, Setting, Trigger};
 use scene::Order;
 use sim::{Choice, Event, Fault, LossReason, PacketId, SelectiveLoss, Step};
-use system_api::{Cluster, Message, Node, command_text};
+use system_api::whiteboard::{Move, stored_text};
+use system_api::{Cluster, Config, Message, Node, ParsedCommand, command_text};
 use verify::{ActionState, Run};
 
 use super::candidates::{
-    Candidate, Removal, action_kind, affected_message, message_sentence, of_settings,
+    Candidate, Removal, action_kind, affected_message, message_sentence, of_move, of_settings,
 };
 use super::report::CauseKind;
 use super::search::{Timing, Trial};
@@ -22,6 +24,12 @@ const LOSSES_MAX: usize = 12;
 /// A run up to the event.
 pub(super) struct Record {
     pub(super) saved: SavedRun,
+    /// Its settings and its nodes.
+    config: Config,
+    /// Whether each command on the whiteboard follows the one before it at once, instead of keeping its
+    /// time. A replay without a wait then lacks its time, too.
+    has_no_gaps: bool,
+    pub(super) ends_on_whiteboard: bool,
     /// The faults, repairs and commands that made a step, in order.
     actions: Vec<RecordedAction>,
     /// The requests of a suspended script that were due, but whose clients were down or paused. A
@@ -35,8 +43,10 @@ pub(super) struct Record {
 struct RecordedAction {
     /// Its exact moment and its command, with node names in place of roles.
     intervention: Intervention,
-    /// Its index in the script. None for an intervention, and after a suspension.
+    /// Its index in the script. None for an intervention, on the whiteboard, and after a suspension.
     scripted: Option<usize>,
+    /// The move, if it is one.
+    made: Option<Rc<Move>>,
 }
 
 /// The state of a recording between two steps.
@@ -45,14 +55,19 @@ pub(super) struct Recorder {
     interventions_done: usize,
     /// Whether each action of the script was done before the last step.
     done: Vec<bool>,
+    /// Whether the run was on the whiteboard before the last step.
+    is_on_whiteboard: bool,
     in_flight: BTreeMap<PacketId, Message>,
     losses: VecDeque<Candidate>,
 }
 
 impl Record {
-    pub(super) const fn new(saved: SavedRun) -> Self {
+    pub(super) const fn new(saved: SavedRun, config: Config, has_no_gaps: bool) -> Self {
         Self {
             saved,
+            config,
+            has_no_gaps,
+            ends_on_whiteboard: false,
             actions: Vec::new(),
             unsent: Vec::new(),
             finished: Vec::new(),
@@ -89,9 +104,11 @@ impl Record {
             ..default.clone()
         };
         let mut is_kept = vec![true; self.actions.len()];
+        let mut further_hearers = vec![NodeSet::default(); self.actions.len()];
         for candidate in &trial.removed {
             match &self.candidates[*candidate].removal {
                 Removal::Action(index) => is_kept[*index] = false,
+                Removal::LeavingOut(index, node) => _ = further_hearers[*index].insert(*node),
                 Removal::Delivery(delivery) => run.interventions.push(delivery.clone()),
                 Removal::Settings(keys) => run.config.retain(|it| !keys.contains(&it.key)),
                 Removal::Switch(key) => {
@@ -106,7 +123,7 @@ impl Record {
         if trial.timing == Timing::Scripted {
             run.script = self.script(&is_kept);
         }
-        run.interventions.extend(self.interventions(&is_kept, trial.timing));
+        run.interventions.extend(self.interventions(&is_kept, &further_hearers, trial.timing));
         run.interventions.extend_from_slice(&self.unsent);
         run.interventions.order_by_key(|it| (it.at_us, it.nth));
         run
@@ -131,20 +148,50 @@ impl Record {
     }
 
     /// The actions that are kept and happen at their recorded times.
-    fn interventions(&self, is_kept: &[bool], timing: Timing) -> Vec<Intervention> {
+    fn interventions(
+        &self,
+        is_kept: &[bool],
+        further_hearers: &[NodeSet],
+        timing: Timing,
+    ) -> Vec<Intervention> {
         let (mut kept, mut instant_us, mut removed) = (Vec::new(), 0, 0);
-        for (RecordedAction { intervention, scripted }, is_kept) in self.actions.iter().zip(is_kept)
+        for (index, RecordedAction { intervention, scripted, made }) in
+            self.actions.iter().enumerate()
         {
             if intervention.at_us != instant_us {
                 (instant_us, removed) = (intervention.at_us, 0);
             }
-            if !is_kept {
+            if !is_kept[index] {
                 removed += 1;
             } else if timing == Timing::Recorded || scripted.is_none() {
-                kept.push(Intervention { nth: intervention.nth - removed, ..intervention.clone() });
+                let command = match made {
+                    Some(made) => {
+                        let hearers = further_hearers[index].iter();
+                        stored_text(
+                            &self.config,
+                            &hearers.fold(Move::clone(made), Move::with_hearer),
+                        )
+                    }
+                    None => intervention.command.clone(),
+                };
+                kept.push(Intervention {
+                    at_us: instant_us,
+                    nth: intervention.nth - removed,
+                    command,
+                });
             }
         }
         kept
+    }
+
+    /// Adds an action that has happened on the whiteboard.
+    fn push_by_hand(&mut self, mut intervention: Intervention, made: Option<Rc<Move>>) {
+        if let Some(RecordedAction { intervention: last, .. }) = self.actions.last()
+            && (self.has_no_gaps || last.at_us == intervention.at_us)
+        {
+            (intervention.at_us, intervention.nth) = (last.at_us, last.nth + 1);
+        }
+        self.actions.push(RecordedAction { intervention, scripted: None, made });
     }
 }
 
@@ -160,12 +207,33 @@ impl Recorder {
         let scripted = self.new_action(run, &record.saved);
         let is_intervention = run.is_intervention(self.interventions_done);
         self.interventions_done = run.interventions_done();
-        if is_intervention || scripted.is_some() {
+        let was_on_whiteboard =
+            std::mem::replace(&mut self.is_on_whiteboard, run.world().is_whiteboard());
+        if let Some((planned, steps_made)) = run.last_move() {
+            if let (ParsedCommand::Move(made), 1) = (&planned.command, steps_made) {
+                // The first step of a move that stops the clock does only that.
+                let intervention = intervention(run, &step.choice);
+                if !was_on_whiteboard {
+                    let intervention = intervention.clone();
+                    record.actions.push(RecordedAction {
+                        intervention,
+                        scripted: None,
+                        made: None,
+                    });
+                }
+                record.candidates.extend(of_move(run.world(), planned, made, record.actions.len()));
+                record.push_by_hand(intervention, Some(Rc::clone(made)));
+            }
+        } else if is_intervention || scripted.is_some() {
             let intervention = intervention(run, &step.choice);
             record.candidates.extend(self.candidate(run, step, record));
-            // A suspended script sends its requests at fixed times.
-            let scripted = scripted.filter(|index| run.rescheduled(*index).is_none());
-            record.actions.push(RecordedAction { intervention, scripted });
+            if was_on_whiteboard {
+                record.push_by_hand(intervention, None);
+            } else {
+                // A suspended script sends its requests at fixed times.
+                let scripted = scripted.filter(|index| run.rescheduled(*index).is_none());
+                record.actions.push(RecordedAction { intervention, scripted, made: None });
+            }
         }
         for event in events {
             if let Event::Sent(id) = event {
@@ -199,6 +267,7 @@ impl Recorder {
             })
         };
         record.unsent = run.actions().iter().enumerate().filter_map(unsent).collect();
+        record.ends_on_whiteboard = self.is_on_whiteboard;
         record.candidates.extend(self.losses);
         record.candidates.extend(of_settings(&record.saved, run.world().config()));
     }
@@ -234,6 +303,7 @@ impl Recorder {
         Some(Candidate {
             kind,
             changes_members,
+            is_by_hand: world.is_whiteboard(),
             text: labelled.unwrap_or_else(|| Sentences::of(world).choice_sentence(&step.choice)),
             name: format!("“{}”", command_text(world.config(), &step.choice)),
             moment: Some((world.steps(), step.at.0)),
@@ -261,6 +331,7 @@ impl Recorder {
             removal: Removal::Delivery(intervention(run, &Fault::DeliverNow(id).into())),
             is_lossy: false,
             changes_members: false,
+            is_by_hand: false,
         });
     }
 

@@ -330,7 +330,8 @@ impl Search<'_> {
     }
 
     fn is_direct(&self, candidate: usize) -> bool {
-        self.candidates[candidate].moment.is_some_and(|(step, _)| self.direct.contains(&step))
+        let Candidate { moment, is_by_hand, .. } = self.candidates[candidate];
+        is_by_hand || moment.is_some_and(|(step, _)| self.direct.contains(&step))
     }
 
     fn result(
@@ -372,6 +373,7 @@ mod tests {
             removal: Removal::Action(index),
             is_lossy: false,
             changes_members: false,
+            is_by_hand: false,
         };
         let candidates: Vec<_> = (0..faults).map(fault).collect();
         let mut results = BTreeMap::new();
