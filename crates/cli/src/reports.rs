@@ -5,6 +5,7 @@ pub(crate) mod deck;
 mod lanes_json;
 mod lanes_text;
 pub(crate) mod metrics;
+pub(crate) mod moves_text;
 mod prediction;
 pub(crate) mod run_json;
 pub(crate) mod run_result;

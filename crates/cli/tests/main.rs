@@ -27,6 +27,7 @@ mod limits;
 mod manual;
 mod metrics;
 mod model_check;
+mod moves;
 mod node;
 mod old_words;
 mod options;

@@ -1,4 +1,4 @@
-//! The manual as a whole: the commands in the README and the guide run and print the documented
+//! The manual as a whole: the commands in the README, the guide and the reference run and print the documented
 //! output, and every link and path exists.
 
 use std::fs;
@@ -105,9 +105,11 @@ fn links_and_paths_exist() {
 #[cfg(unix)]
 #[test]
 #[ignore = "slow: checks the manual against real output"]
-fn guide_commands_run() {
+fn commands_run() {
     let mut commands = 0;
-    for path in [vec![root().join("README.md")], pages_in("docs/guide")].concat() {
+    for path in [vec![root().join("README.md")], pages_in("docs/guide"), pages_in("docs/reference")]
+        .concat()
+    {
         let name = path.file_stem().unwrap();
         let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("guide").join(name);
         if folder.exists() {

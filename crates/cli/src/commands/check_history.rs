@@ -132,6 +132,13 @@ fn reason(parsed: &ParsedHistory, id: CallId) -> Option<String> {
     (!possible.is_empty()).then(|| output::printable(&parsed.explain(id, &possible)))
 }
 
+/// Whether the text begins as `cat -n` or an editor has numbered it.
+fn has_line_numbers(text: &str) -> bool {
+    let mut lines = (1..).zip(text.lines()).take(3);
+    lines
+        .all(|(number, line): (u32, _)| line.split_whitespace().next() == Some(&number.to_string()))
+}
+
 fn read(options: &CheckHistory, text: &str) -> Result<ParsedHistory, HistoryError> {
     let initial =
         options.initial.as_deref().map(|text| text.parse().unwrap_or_else(|_| Value::from(text)));
@@ -143,6 +150,12 @@ fn read(options: &CheckHistory, text: &str) -> Result<ParsedHistory, HistoryErro
         jepsen_text::read(&text, &mut reader)?;
     } else {
         reader.add_json(&text).map_err(|error| match error {
+            HistoryError::Invalid { line, .. } if has_line_numbers(&text) => {
+                HistoryError::Invalid {
+                    line,
+                    reason: "the lines are numbered; remove the numbers".to_owned(),
+                }
+            }
             HistoryError::Invalid { line, .. } if !text.contains('{') => HistoryError::Invalid {
                 line,
                 reason: format!("unknown format; expected {FORMATS}"),

@@ -226,7 +226,7 @@ pub(crate) fn destination(saved: &SavedRun, at_us: Option<u64>) -> (Seek, u64) {
     let end_us = match (at_us, saved.position) {
         (Some(us), _) => us,
         (None, Some(position)) => return (Seek::SavedPosition, position.at_us),
-        (None, None) => saved.length_us(),
+        (None, None) => catalog::length_us(saved),
     };
     (Seek::To(end_us), end_us)
 }

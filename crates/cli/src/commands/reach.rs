@@ -18,7 +18,8 @@ use crate::output;
 /// algorithms as their papers have them: Raft with fixed members and without no-ops, and Paxos with
 /// the quorum sizes of the run.
 ///
-/// For a run with a task on the whiteboard, it prints moves that reach the goal, and a link.
+/// For a run with a task on the whiteboard, it prints moves that reach the goal, and a link. For a
+/// script of moves in Raft, it judges the logs that they leave.
 ///
 /// The exit status is 0 if the state can occur or the goal can be reached, 1 if it cannot, and 2 if that is unknown.
 #[derive(clap::Args)]
@@ -35,6 +36,8 @@ pub(crate) fn reach(options: &Options, out: &mut dyn Write) -> Result<u8, Failur
     if saved.script.iter().any(run_format::Action::is_task) && saved.may_use_whiteboard() {
         return solve::solve(&saved, &options.search, out);
     }
+    let saved =
+        catalog::playground::given::after_moves(&saved).map_err(Failure::Input)?.unwrap_or(saved);
     let system = catalog::require_system(&saved.system).map_err(Failure::Input)?.system;
     let verdict = Verdict::of(system, &saved).map_err(|error| Failure::Input(error.to_string()))?;
     let (Some(verdict), Some(given)) = (verdict, system.spec().given_state) else {

@@ -22,6 +22,7 @@ use crate::output::{self, create};
 use crate::reports::code::{Console, source_at};
 use crate::reports::deck::DeckReport;
 use crate::reports::metrics::MetricsFormat;
+use crate::reports::moves_text::MovesReport;
 use crate::reports::run_result::RunResult;
 use crate::reports::{run_json, run_text};
 
@@ -30,7 +31,7 @@ use crate::reports::{run_json, run_text};
 pub(super) struct CommonOptions {
     #[command(flatten)]
     source: Source,
-    /// Simulated time to run, such as 500ms, 2min or 1h [default: the scenario's `until`, else the shared moment, else 10s]
+    /// Simulated time to run, such as 500ms, 2min or 1h [default: the scenario's `until`, else the shared moment, else 10s or the end of its moves]
     #[arg(long = "until", value_name = "TIME", value_parser = values::time)]
     until_us: Option<u64>,
     /// Override the scenario's seed
@@ -210,6 +211,8 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
         frame,
         lanes: sim.timeline().lanes(),
         summary: if stopped_at.is_none() { summary(&mut sim) } else { String::new() },
+        moves: MovesReport::of(&sim),
+        is_timeless: sim.is_on_whiteboard() && !entry.system.spec().whiteboard.is_timed(),
         alerts: sim.metrics().series().alerts,
         replies: if replays { playback::replies(sim.timeline()) } else { Vec::new() },
         lists_invariants: options.invariants,
@@ -312,7 +315,7 @@ fn apply_overrides(saved: &mut SavedRun, options: &CommonOptions) -> RunEnd {
     saved.until_us = options.until_us.unwrap_or(saved.until_us);
     let end = match (saved.until_us, saved.position) {
         (0, Some(position)) if options.until_us.is_none() => RunEnd::SavedPosition(position),
-        (0, None) if options.until_us.is_none() => RunEnd::Time(SavedRun::DEFAULT_UNTIL_US),
+        (0, None) if options.until_us.is_none() => RunEnd::Time(catalog::length_us(saved)),
         (us, _) => RunEnd::Time(us),
     };
     let Some(seed) = options.seed.filter(|seed| *seed != saved.seed) else { return end };

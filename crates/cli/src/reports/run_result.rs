@@ -10,6 +10,7 @@ use view_model::{Alert, Frame, Lanes, SourceLine, Transcript, Warning};
 use crate::input::source;
 use crate::limits::memory::MemoryLimit;
 use crate::reports::code::Console;
+use crate::reports::moves_text::MovesReport;
 
 /// The result of playing a run.
 pub(crate) struct RunResult {
@@ -28,6 +29,10 @@ pub(crate) struct RunResult {
     pub(crate) lanes: Lanes,
     /// Its outcome in words. Empty if a limit has stopped the run.
     pub(crate) summary: String,
+    /// What has happened on its whiteboard, if anything has.
+    pub(crate) moves: Option<MovesReport>,
+    /// Whether it ends on the whiteboard of a system in which time does not matter.
+    pub(crate) is_timeless: bool,
     /// The alerts that fired.
     pub(crate) alerts: Vec<Alert>,
     /// The replies to the commands, if no console prints them and the report is text.

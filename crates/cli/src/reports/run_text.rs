@@ -57,17 +57,25 @@ fn report(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
     let title = if result.title.is_empty() { "Untitled run" } else { &result.title };
     writeln!(out, "{title} ({}, seed {})", result.system, result.seed)?;
     prediction::write(&result.config, out)?;
-    if !result.summary.is_empty() {
-        writeln!(out, "{}", result.summary)?;
-    }
-    lanes_text::write(&result.lanes, out)?;
     let steps = position.step;
-    writeln!(out, "Ran to {} in {steps} steps.", show_us(position.at_us))?;
+    // The times of such moves are only those of their messages, and say nothing of the protocol.
+    let timeless_moves = result.moves.as_ref().filter(|_| result.is_timeless);
+    if timeless_moves.is_some() {
+        writeln!(out, "Ran on the whiteboard, in {steps} steps.")?;
+    } else {
+        if !result.summary.is_empty() {
+            writeln!(out, "{}", result.summary)?;
+        }
+        lanes_text::write(&result.lanes, out)?;
+        writeln!(out, "Ran to {} in {steps} steps.", show_us(position.at_us))?;
+    }
     if let Some(limit) = result.stopped_at {
         let hint = "raise it with --max-memory";
         writeln!(out, "The run stopped early at the {limit} memory limit; {hint}.")?;
     }
-    writeln!(out, "{}", result.frame.narration.headline)?;
+    if result.moves.is_none() {
+        writeln!(out, "{}", result.frame.narration.headline)?;
+    }
     writeln!(out, "Digest {}", position.digest)?;
     if let Some(bug) = result.frame.bug {
         writeln!(out, "Injected bug: {}. {} ({})", bug.label, bug.behaviour, bug.source)?;
@@ -84,8 +92,16 @@ fn report(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
             }
         }
     }
+    if let Some(moves) = &result.moves {
+        moves.write_moves(out)?;
+        let is_timed = result.config.system.spec().whiteboard.is_timed();
+        moves.write_state(&result.frame.scene, is_timed, out)?;
+    }
     report_invariants(result, out)?;
     report_seeds(result, out)?;
+    if timeless_moves.is_some() {
+        return report_without_times(result, out);
+    }
     report_replies(&result.replies, out)?;
     match result.saved.program {
         Some(_) => result.console.write(&result.transcript, out)?,
@@ -94,6 +110,36 @@ fn report(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
     report_script(result, out)?;
     report_alerts(&result.alerts, out)?;
     report_metrics(result, out)
+}
+
+/// The rest of the report of a run in which time does not matter. The moves have told what was done.
+fn report_without_times(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
+    if !result.replies.is_empty() {
+        writeln!(out, "\nReplies")?;
+    }
+    for Reply { command, end, .. } in &result.replies {
+        let reply = end.as_ref().map_or("No reply has arrived.", |(_, sentence)| sentence);
+        writeln!(out, "  {command}\n    {reply}")?;
+    }
+    if result.saved.program.is_some() {
+        result.console.write(&result.transcript, out)?;
+    }
+    let mut omitted = Vec::new();
+    for action in result.frame.script.iter().filter(|action| !action.command.is_empty()) {
+        match &action.state {
+            ActionStatus::Done(_) | ActionStatus::Suspended => {}
+            ActionStatus::Pending => omitted.push((&action.command, "pending".to_owned())),
+            ActionStatus::Waiting(reason) => omitted.push((&action.command, reason.clone())),
+            ActionStatus::Refused(reason) => {
+                omitted.push((&action.command, format!("refused: {reason}")));
+            }
+        }
+    }
+    omitted.extend(result.frame.skipped.iter().map(|it| (&it.command, it.reason.clone())));
+    if !omitted.is_empty() {
+        writeln!(out, "\nNot done")?;
+    }
+    omitted.iter().try_for_each(|(command, reason)| writeln!(out, "  {command} ({reason})"))
 }
 
 fn report_invariants(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
@@ -139,9 +185,11 @@ fn report_invariants(result: &RunResult, out: &mut dyn Write) -> io::Result<()> 
         writeln!(out, "  Not checked: {unchecked}")?;
     }
     if let Some(violation) = &result.frame.violation {
-        let at = show_us(violation.at_us);
+        let is_timeless = result.is_timeless && result.moves.is_some();
+        let at =
+            if is_timeless { String::new() } else { format!("{}, ", show_us(violation.at_us)) };
         let ViolationReport { invariant, step, evidence, .. } = violation;
-        writeln!(out, "\n{invariant} at {at}, step {step}: {evidence}")?;
+        writeln!(out, "\n{invariant} at {at}step {step}: {evidence}")?;
         write_cause(result.misstep.as_ref(), result.source.as_ref(), &result.saved, out)?;
         if let Some(broken_assumption) = &violation.broken_assumption {
             writeln!(out, "This violation is expected, because an assumption does not hold.")?;
