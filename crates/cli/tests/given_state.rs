@@ -177,7 +177,7 @@ fn timeout_without_a_timer_shows_the_form() {
 }
 
 #[test]
-fn reach_solves_a_task_or_says_how_far_it_has_looked() {
+fn reach_solves_a_task_or_says_how_much_it_has_tried() {
     let solved = synod(&["reach", "#deck=challenges&slide=second-vote", "--json"], "")
         .assert_status(0)
         .json();
@@ -186,7 +186,10 @@ fn reach_solves_a_task_or_says_how_far_it_has_looked() {
 
     let open = synod(&["reach", "#deck=challenges&slide=raft", "--tries", "500"], "");
     let report = &open.assert_status(2).stdout;
-    assert!(report.contains("not within") && !report.contains("impossible"), "{report}");
+    assert!(
+        report.contains("after trying 500 moves") && !report.contains("impossible"),
+        "{report}"
+    );
 }
 
 #[test]

@@ -139,7 +139,6 @@ fn search_leaves_out_masters_of_redlock() {
         { when = 'immediately', ask = 'Task: Get two holders.', moves = ['try-acquire', 'crash', 'restart'] }, \
         { when = 'mutual exclusion violated', say = 'Two holders.', pause = true }]";
     let report = synod(&["reach", "-", "--json"], file).assert_status(0).json();
-    println!("{report}");
     assert_eq!(report["moves"].as_array().unwrap().len(), 4);
 }
 

@@ -1,13 +1,14 @@
 //! A search over moves, for a way to the goal of a task.
 //!
 //! It makes the moves that the whiteboard offers (`candidates`) on copies of the run, whose script
-//! decides when the goal is reached. It goes on from the states that look newest (`novelty`), and
+//! decides when the goal is reached. It goes on from the states that look newest (`look`, `frontier`), and
 //! shortens what it finds. Moves leave out most orders of events, so finding nothing proves nothing.
 //!
 //! Invariant: the result and the count depend only on the run, and not on the slices of the search.
 
 mod candidates;
-mod novelty;
+mod frontier;
+mod look;
 mod symmetry;
 
 use std::collections::BTreeSet;
@@ -22,8 +23,9 @@ use system_api::whiteboard::{Position, steps_of_move, waiting_messages};
 use system_api::{Cluster, Node};
 use verify::{Run, Script};
 
-use self::candidates::{Breadth, Candidate, Candidates, Rules};
-use self::novelty::Frontier;
+use self::candidates::{Breadth, Candidate, Candidates, Rules, Tricks};
+use self::frontier::{Distance, Frontier};
+use self::look::Look;
 use self::symmetry::Classes;
 use crate::input::command::{Command, next_time};
 use crate::story::script::ScriptProgress;
@@ -54,6 +56,8 @@ struct State {
     run: Run<Cluster>,
     /// The moves that have led to it.
     path: Vec<Rc<Candidate>>,
+    distance: Distance,
+    tricks: Tricks,
     /// The number of the value that the next request gets.
     next_example: usize,
     classes: Classes,
@@ -82,12 +86,18 @@ impl Solver {
         let named = named.fold(NodeSet::default(), NodeSet::union);
         let mut classes = Classes::after(timeline, progress.actions(), task);
         classes.refine(NamedNodes { actors: named, hearers: NodeSet::default() });
-        let mut start = State { run: run.clone(), path: Vec::new(), next_example, classes };
+        let mut start = State {
+            run: run.clone(),
+            path: Vec::new(),
+            distance: Distance::default(),
+            tricks: Tricks::default(),
+            next_example,
+            classes,
+        };
         follow_script(&mut start.run, &script);
 
         let start = Rc::new(start);
-        let mut frontier = Frontier::default();
-        frontier.push(0, Waiting::Kept(Rc::clone(&start), Breadth::Usual));
+        let frontier = Frontier::new(Waiting::Kept(Rc::clone(&start), Breadth::Usual));
         Some(Self {
             script,
             goal,
@@ -139,8 +149,8 @@ impl Solver {
             return Some(path.iter().map(|candidate| candidate.text(config)).collect());
         }
         if self.seen.insert(self.fingerprint(&next.run)) {
-            let cost = self.frontier.cost_of(&next.run, self.named, state.path.len() + 1);
-            self.frontier.push(cost, Waiting::Child(state, candidate));
+            let costs = self.frontier.costs(&Look::of(&next, self.named), next.distance);
+            self.frontier.push(costs, Waiting::Child(state, candidate));
         }
         None
     }
@@ -153,7 +163,7 @@ impl Solver {
                 return Some((Rc::clone(state), candidate));
             }
             self.current = None;
-            let (cost, waiting) = self.frontier.pop()?;
+            let (costs, waiting) = self.frontier.pop()?;
             let (state, breadth) = match waiting {
                 Waiting::Kept(state, breadth) => (state, breadth),
                 Waiting::Child(parent, candidate) => {
@@ -165,7 +175,7 @@ impl Solver {
             };
             if breadth == Breadth::Usual && self.rules.has_rare_moves {
                 let rare = Waiting::Kept(Rc::clone(&state), Breadth::Rare);
-                self.frontier.push(cost + novelty::w("RARE", 40), rare);
+                self.frontier.push(costs.of_rare_moves(), rare);
             }
             let candidates = Candidates::new(&state, breadth);
             self.current = Some((state, candidates));
@@ -222,7 +232,13 @@ impl Solver {
             Candidate::Move(made) => steps_of_move(Position::of(&state.run), at, made)?,
             Candidate::Fault(fault) => vec![Step { at, choice: fault.clone().into() }],
         };
-        self.after_steps(state, steps)
+        let mut next = self.after_steps(state, steps)?;
+        let system = world.config().system;
+        next.distance.moves += 1;
+        next.distance.epochs += u64::from(system.epoch(next.run.world()) > system.epoch(world));
+        next.distance.faults += u64::from(candidate.is_fault(world));
+        next.tricks.add(candidate);
+        Some(next)
     }
 
     /// The state after the steps of a command, without its path.
@@ -234,7 +250,13 @@ impl Solver {
             run.apply(&self.script, step, &mut events).ok()?;
         }
         follow_script(&mut run, &self.script);
-        Some(State { run, path: Vec::new(), next_example, classes: state.classes.clone() })
+        Some(State {
+            run,
+            path: Vec::new(),
+            next_example,
+            classes: state.classes.clone(),
+            ..*state
+        })
     }
 
     fn is_goal(&self, state: &State) -> bool {

@@ -37,7 +37,7 @@ use sim::{PacketId, World};
 pub use verify::Audience;
 use verify::{ActionError, PlannedMove, Run};
 
-pub use self::board::Detail;
+pub use self::board::{Detail, phase_of};
 pub use self::offers::{LateMessage, Offer, late_messages, offers, waiting_messages};
 pub use self::plan::{plan_move, steps_of_move};
 pub use self::syntax::{Act, Hearers, Instance, Move, Options, move_text};

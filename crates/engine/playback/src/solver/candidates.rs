@@ -29,11 +29,38 @@ impl Candidate {
         }
     }
 
+    /// Whether it stops a node, or where time passes cuts one off.
+    pub(super) fn is_fault(&self, world: &World<Cluster>) -> bool {
+        match self {
+            Self::Move(made) => {
+                world.config().system.spec().whiteboard.is_timed() && made.hearers != Hearers::All
+            }
+            Self::Fault(fault) => !fault.is_repair(),
+        }
+    }
+
     pub(super) fn named(&self, world: &World<Cluster>) -> NamedNodes {
         match self {
             Self::Move(made) => NamedNodes::of_move(world, made),
             Self::Fault(_) => NamedNodes::of_text(world, &self.text(world.config())),
         }
+    }
+}
+
+/// What the moves to a state have done that its picture does not show.
+#[derive(Clone, Copy, Default, Hash)]
+pub(super) struct Tricks {
+    has_held_back: bool,
+    has_late: bool,
+    has_copy: bool,
+}
+
+impl Tricks {
+    pub(super) fn add(&mut self, candidate: &Candidate) {
+        let Candidate::Move(made) = candidate else { return };
+        self.has_held_back |= made.options != Options::default();
+        self.has_late |= matches!(made.act, Act::Late { instance: Instance::Original, .. });
+        self.has_copy |= matches!(made.act, Act::Late { instance: Instance::Copy, .. });
     }
 }
 
@@ -172,7 +199,12 @@ impl Candidates {
             return;
         }
         let mut contents = BTreeSet::new();
+        let is_timed = world.config().system.spec().whiteboard.is_timed();
         for (id, _) in world.packets() {
+            // Where time passes, the routine traffic goes its way in every move.
+            if is_timed && whiteboard::phase_of(world, id).is_none() {
+                continue;
+            }
             // Of equal messages on one link, any is as good as another.
             if world.process(id.to()).is_none()
                 || world.check(&Choice::Deliver(id)).is_err()

@@ -68,7 +68,8 @@ pub(super) enum RequestStage {
     None,
     /// The next message is the request.
     Awaited,
-    Sent,
+    /// It is sent, as a message of this kind.
+    Sent(&'static str),
 }
 
 /// A move in the making.
@@ -187,7 +188,7 @@ impl<'a> Board<'a> {
     /// Decides whether a message that has just been sent belongs to the move, or is late.
     fn sort_new_message(&mut self, id: PacketId) {
         if self.request == RequestStage::Awaited {
-            self.request = RequestStage::Sent;
+            self.request = RequestStage::Sent(self.kind_of(id));
             self.actors.insert(id.to());
         }
         if self.takes_along(id) {
@@ -209,6 +210,12 @@ impl<'a> Board<'a> {
     pub(super) fn prepare_delivery(&mut self, ids: &[PacketId]) -> Result<(), ActionError> {
         ids.iter().for_each(|id| self.enqueue(*id));
         if self.steps.is_empty() { self.prepare(Fault::Whiteboard.into()) } else { Ok(()) }
+    }
+
+    /// The kind of a message. Empty if the network has lost it at once.
+    pub(super) fn kind_of(&self, id: PacketId) -> &'static str {
+        let system = self.world.config().system;
+        self.world.packet(id).map_or("", |packet| system.message_kind(&packet.message))
     }
 
     /// See [`Scheduler::phase_of`].
@@ -340,7 +347,7 @@ impl<'a> Board<'a> {
 }
 
 /// The index of the named phase that a message in flight belongs to.
-pub(super) fn phase_of(world: &World<Cluster>, id: PacketId) -> Option<usize> {
+pub fn phase_of(world: &World<Cluster>, id: PacketId) -> Option<usize> {
     let system = world.config().system;
     let message = &world.packet(id)?.message;
     let kind = system.message_kind(message);

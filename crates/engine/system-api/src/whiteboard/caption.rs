@@ -275,8 +275,9 @@ fn audience(board: &Board<'_>, made: &Move) -> Audience {
 fn ending(board: &Board<'_>, made: &Move, audience: &Audience) -> Sentence {
     let world = &board.world;
     let Audience { heard, missed, .. } = *audience;
-    let is_any_down = world.config().roster.voters().any(|server| world.process(server).is_none());
-    let is_for_all = running(world).without(board.hearers).without(board.actors).is_empty();
+    let voters: NodeSet = world.config().roster.voters().collect();
+    let is_heard_by_all =
+        missed.is_empty() && voters.without(heard).without(audience.actors).is_empty();
     let mut text = if matches!(made.act, Act::Late { .. }) {
         ".".into()
     } else if board.spec.is_timed() {
@@ -291,7 +292,7 @@ fn ending(board: &Board<'_>, made: &Move, audience: &Audience) -> Sentence {
                 ".".into()
             }
             0 => ", heard by nobody.".into(),
-            _ if missed.is_empty() && is_for_all && !is_any_down => ", heard by all.".into(),
+            _ if is_heard_by_all => ", heard by all.".into(),
             1 if !missed.is_empty() => sentence!(world, ", heard only by {}.", list(world, heard)),
             _ => sentence!(world, ", heard by {}.", list(world, heard)),
         }

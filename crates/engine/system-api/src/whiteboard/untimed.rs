@@ -36,7 +36,7 @@ impl Scheduler for Untimed {
         if board.actors.contains(id.to()) || has_client(&board.world, id) || is_listener {
             return true;
         }
-        let is_forwarded = is_from_actor && board.request == RequestStage::Sent;
+        let is_forwarded = is_from_actor && board.request == RequestStage::Sent(board.kind_of(id));
         // A node that is an acceptor and a learner too counts the replies of the other hearers.
         board.hearers.contains(id.to()) && (is_forwarded || is_addressed(board, id.to()))
     }

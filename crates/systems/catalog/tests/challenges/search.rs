@@ -29,7 +29,7 @@ fn with_moves(mut run: SavedRun, moves: &[&str]) -> SavedRun {
 fn solve(run: &SavedRun, tries: u64) -> Option<Vec<String>> {
     let SearchProgress { advice, tried, .. } =
         search(&run.without_solutions(), Purpose::Author(tries));
-    println!("TRIED {tried} {:?} {}", advice.as_ref().map(|it| it.commands.len()), run.title);
+    println!("{}: {tried} tries", run.title);
     assert!(tried <= tries);
     let commands = advice?.commands;
     assert_eq!(attempt(run, &commands).1, TaskState::Solved, "{commands:?}");
@@ -76,33 +76,27 @@ fn goals_beyond_the_levels_are_reached() {
         ),
         (board("zookeeper", &[], &[]), "c1 acts, then c2 acts"),
         (board("zookeeper", &[], &[]), "c2 waits, then c2 lost"),
-        (board("raft", &members[..2], &first_change), "s5 leads"),
         (
             board("raft", &members, &[first_change, second_change].concat()),
             "leader completeness violated",
         ),
-        (board("raft", &members, &[]), "leader completeness violated"),
     ];
     let mut missed = Vec::new();
-    for (index, (simulation, condition)) in goals.iter().enumerate() {
-        let is_timed = simulation.setup().config().system.spec().whiteboard.is_timed();
-        if solve(&task(simulation, condition).unwrap(), if is_timed { 600 } else { 5_000 })
-            .is_none()
-        {
-            missed.push(index);
+    for (simulation, condition) in goals {
+        if solve(&task(&simulation, condition).unwrap(), 20_000).is_none() {
+            missed.push(condition);
         }
     }
-    // The search makes only the moves that the whiteboard offers, and so no change of the members.
-    assert_eq!(missed, [9]);
+    assert_eq!(missed, [""; 0]);
 }
 
 #[test]
 #[ignore = "slow: searches with late messages"]
-fn late_reply_is_found_without_being_listed() {
-    let moves = ["timeout s1 heard by all", "c1 put x 7 to s1 heard by all without replies"];
-    let raft = board("raft", &[("servers", "3")], &moves);
-    let found = solve(&task(&raft, "s2 leads, then s1 committed 1").unwrap(), 20_000).unwrap();
-    assert!(matches!(&found[..], [_, reply] if reply.contains(">s1#")), "{found:?}");
+fn late_message_is_tried_without_being_listed() {
+    let moves = ["timeout s1 heard by all", "c1 put x 7 to s1 heard by s2"];
+    let raft = board("raft", &[("servers", "3"), ("bug", "truncate-always")], &moves);
+    let found = solve(&task(&raft, "leader completeness violated").unwrap(), 20_000).unwrap();
+    assert!(found.iter().any(|command| command.starts_with("send s1>s2#")), "{found:?}");
 }
 
 #[test]

@@ -31,7 +31,7 @@ fn raft_tells_what_is_so() {
         ),
         (
             "c1 put x 7 to s1 heard by nobody; timeout s2 heard by s3; c1 put x 8 to s2 heard by s3; \
-             timeout s3 heard by s2; send s3 heard by s1",
+             timeout s3 heard by all; send s3 heard by s1",
             "s1 overwrites entry 1.",
         ),
         ("crash s1; timeout s2 heard by all", "s2 wins term 2, heard by s3."),

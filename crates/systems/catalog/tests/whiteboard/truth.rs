@@ -57,7 +57,7 @@ impl Change<'_> {
 
     fn value(&self, node: NodeId, key: &str) -> Option<String> {
         let values = self.world().config().system.condition_values(self.world(), node);
-        values.into_iter().find(|(own, _)| *own == key).map(|(_, value)| value)
+        values.into_iter().rfind(|(own, _)| *own == key).map(|(_, value)| value)
     }
 
     fn epoch(&self, world: &World<Cluster>, node: NodeId) -> Option<u64> {
@@ -69,7 +69,8 @@ impl Change<'_> {
         let (world, audience) = (self.world(), &self.made.audience);
         let system = world.config().system;
         let (clause, hearers) = sentence.split_once(", heard ").unwrap_or((sentence, ""));
-        let words: Vec<&str> = clause.split(' ').collect();
+        let words: Vec<&str> =
+            clause.split(' ').map(|word| word.trim_matches(['“', '”'])).collect();
         let subject_end =
             words.iter().position(|word| *word != "and" && self.nodes(word).is_empty());
         let (subject, predicate) = words.split_at(subject_end.unwrap_or(0));
@@ -85,9 +86,10 @@ impl Change<'_> {
                 named == audience.heard && named.without(self.receivers).is_empty(),
             ));
         }
-        if hearers == "by all" && subjects.count() == 1 && self.system != "paxos" {
+        if hearers == "by all" {
             let voters: NodeSet = world.config().roster.voters().collect();
-            claims.push(("all", voters.without(audience.heard).without(subjects).is_empty()));
+            claims
+                .push(("all", voters.without(audience.heard).without(audience.actors).is_empty()));
         }
         match predicate {
             ["appends", ..] if self.system == "raft" => {
@@ -129,7 +131,12 @@ impl Change<'_> {
                 let is_listed = subjects.without(refusers).is_empty();
                 claims.push(("refused", is_listed && subjects.without(self.receivers).is_empty()));
                 if self.system == "paxos" {
-                    let promise = |world, node| system.condition_values(world, node)[0].clone();
+                    let promise = |world, node| {
+                        system
+                            .condition_values(world, node)
+                            .into_iter()
+                            .rfind(|(key, _)| *key == "promised")
+                    };
                     claims.push((
                         "promise kept",
                         all(&|it| promise(world, it) == promise(&self.before, it)),
