@@ -10,6 +10,7 @@ mod drawing;
 mod faults;
 mod help;
 mod ink;
+mod last_move;
 mod late;
 pub(crate) mod overlay;
 pub(crate) mod row;
@@ -49,6 +50,8 @@ pub(crate) struct Whiteboard {
     offers: Vec<Offer>,
     late: Vec<LateMessage>,
     moves: Vec<ListedMove>,
+    /// The move at the playhead, which may be one of the script.
+    last_move: Option<ListedMove>,
     draft: Option<Draft>,
     drawing: Option<Drawing>,
     help: help::Help,
@@ -95,6 +98,7 @@ impl Whiteboard {
             self.search = None;
         }
         self.moves = board.moves();
+        self.last_move = board.last_move();
         self.draft.take_if(|draft| !self.offers.contains(&draft.offer));
         self.read_for = Some(state);
     }

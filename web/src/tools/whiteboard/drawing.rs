@@ -157,7 +157,7 @@ fn usual_moves(node: NodeId, pane: &Pane) -> Vec<Offer> {
     moves.retain(|offer| last_sent(offer).is_some());
     moves.order_by_key(|offer| u64::MAX - last_sent(offer).map_or(0, |sent| sent.0));
     moves.extend(super::offers(Some(node.0), pane));
-    moves.retain(|offer| offer.command != "wait");
+    moves.retain(|offer| !offer.act.is_wait());
     moves
 }
 

@@ -90,9 +90,13 @@ pub(super) fn arrows(from: NodeSet, to: NodeSet, class: &'static str, layout: &L
     arrows.into_iter().collect()
 }
 
-pub(super) fn ring(node: &Placement, class: &'static str) -> Html {
-    let area = node.bounds().inflated(1.0);
-    html! { <path class={classes!("ring", class)} d={shapes::box_path(area, area.width)} /> }
+pub(super) fn ring(node: &Placement, class: &'static str, layout: &Layout) -> Html {
+    // Beside a tree, a client is a wide card.
+    let (area, corner) = match &layout.tree {
+        Some(_) => render::spotlight::node_halo(layout, node),
+        None => (node.bounds().inflated(1.0), node.bounds().width),
+    };
+    html! { <path class={classes!("ring", class)} d={shapes::box_path(area, corner)} /> }
 }
 
 /// What a badge says of its node.
@@ -138,8 +142,14 @@ pub(super) fn words(text: &str, centre: Point, class: &'static str) -> Html {
     }
 }
 
-/// The same next to a node, where it covers the least.
-pub(super) fn note(text: &str, node: &Placement, class: &'static str, layout: &Layout) -> Html {
+/// The same next to a node, where it covers the least, and leaves room for the arrows of `senders`.
+pub(super) fn note(
+    text: &str,
+    node: &Placement,
+    class: &'static str,
+    senders: NodeSet,
+    layout: &Layout,
+) -> Html {
     let label = node.label.bounds;
     let half_width = plate_area(text, node.centre).width / 2.0;
     let (down, across) = (node.radius + 8.0, node.radius + half_width);
@@ -156,7 +166,12 @@ pub(super) fn note(text: &str, node: &Placement, class: &'static str, layout: &L
             let covers_label = !other.label.lines.is_empty() && other.label.bounds.overlaps(&area);
             covers_label || other.id != node.id && other.bounds().overlaps(&area)
         };
-        (!layout.stage().encloses(&area), layout.placements.iter().filter(covers).count())
+        let covers_head = nodes(senders, layout).any(|sender| {
+            let towards = node.centre.direction_to(sender.centre);
+            area.inflated(HEAD).contains(node.centre.advanced(towards, node.radius + HEAD))
+        });
+        let covered = layout.placements.iter().filter(covers).count();
+        (!layout.stage().encloses(&area), covered, covers_head)
     };
     words(text, places.into_iter().min_by_key(conflicts).unwrap_or(node.centre), class)
 }

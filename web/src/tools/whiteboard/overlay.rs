@@ -30,7 +30,7 @@ impl Whiteboard {
             let origin = nodes([drawing.from].into_iter().collect(), layout);
             html! {
                 <>
-                    { for origin.map(|node| ink::ring(node, "is-actor")) }
+                    { for origin.map(|node| ink::ring(node, "is-actor", layout)) }
                     if let Some(draft) = drawing.draft().filter(|_| !drawing.is_request) {
                         { planned(draft, drawing.reach(), pane, intent) }
                     }
@@ -43,8 +43,8 @@ impl Whiteboard {
         } else {
             html! {
                 <>
+                    { self.last_move_marks(pane, intent) }
                     if challenge.is_some_and(|challenge| challenge.is_solved) { { harm(pane) } }
-                    { /*LAST*/ Html::default() }
                 </>
             }
         };
@@ -90,7 +90,7 @@ fn harm(pane: &Pane) -> Html {
     html! {
         <>
             { quorums_around_cards(pane) }
-            { for harmed.map(|node| ink::ring(node, "is-harmed")) }
+            { for harmed.map(|node| ink::ring(node, "is-harmed", &pane.data.layout)) }
         </>
     }
 }
@@ -128,7 +128,7 @@ fn demonstration(layout: &Layout) -> Html {
     let path = format!("M{start_text} Q{bend_text} {end_text}");
     html! {
         <g class="demonstration">
-            { ink::ring(from, "is-actor") }
+            { ink::ring(from, "is-actor", layout) }
             <path class="ink" d={path.clone()} pathLength="1" />
             <path class="fingertip" d={path} pathLength="1" />
             <g class="outcome">

@@ -59,7 +59,7 @@ impl Whiteboard {
                     class={classes!("button", "quiet", "move", is_drawn.then_some("is-drawn"))}
                     onclick={intent.reform(move |_| chosen.clone())}
                 >
-                    { label.clone() }
+                    { with_icon("", label) }
                 </button>
             }
         };
@@ -78,10 +78,10 @@ impl Whiteboard {
                 }
                 { for self.offers.iter().map(button) }
                 if let Some(node) = node {
-                    { faults(NodeId(node.id), pane, intent) }
-                    if self.offers.is_empty() && !pane.run.simulation.script().allows(&Verb::new("restart")) {
+                    if self.offers.is_empty() && !node.lifecycle.is_down() {
                         <p class="move-hint">{ "has no move now." }</p>
                     }
+                    { faults(NodeId(node.id), pane, intent) }
                 }
             </>
         }
