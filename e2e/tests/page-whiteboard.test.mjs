@@ -41,7 +41,7 @@ test("moves elect a leader, give the reason for a denial, and come back from the
 
   await page.click("#make-challenge");
   await page.selectOption("#goal-start", "2");
-  await page.fill("#goal-field-1", "s4 leads");
+  await page.selectOption("#goal-field-1", "s4 leads");
   await page.click("#find-solution");
   await page.click("#play-solution");
   await eventually.match(async () => (await moves(page)).at(-1), /^s4 wins term 2/);

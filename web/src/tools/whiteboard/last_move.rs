@@ -100,8 +100,7 @@ fn envelope(
                 {onclick}
             >
                 if let Some(late) = late { <title>{ format!("Deliver {}", late.label) }</title> }
-                <circle class="reach" r="16" />
-                <circle r="11" />
+                <circle r="12" />
                 <path d="M-6 -4.5 h12 v9 h-12 z l6 5 l6 -5" />
             </g>
         </g>
