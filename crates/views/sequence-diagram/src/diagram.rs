@@ -234,9 +234,9 @@ impl Diagram {
         }
         let column = |made: playback::ListedMove| {
             let from_us = self.step(made.first_step)?.at_us;
-            Some(MoveColumn { heading: made.summary.to_string(), from_us })
+            Some(MoveColumn { heading: made.action.to_string(), from_us })
         };
-        board.moves().into_iter().filter_map(column).collect()
+        board.history().into_iter().filter_map(column).collect()
     }
 
     /// The index of the move in whose column a time is.

@@ -48,7 +48,7 @@ impl Endings {
         let system = catalog::listing(&first.run.system).map_or("", |listing| listing.title);
         let mut last_moves = self.all().iter().filter_map(|ending| ending.moves.last());
         if let Some(invariant) = last_moves.find_map(|last| last.violated.first()) {
-            return format!("{system}: {invariant} is violated");
+            return format!("{system}: “{invariant}” is violated");
         }
         match self.all().len() {
             1 => format!("{system}, move by move"),
@@ -63,8 +63,14 @@ impl Endings {
             return true;
         };
         let is_fork = self.all().iter().any(|other| other.has(made) && !other.has(next));
+        is_fork || self.first_harm(place).is_some()
+    }
+
+    /// The invariant that the move violates, if all have held until then.
+    fn first_harm(&self, place: Place) -> Option<&'static str> {
+        let moves = &self.all()[place.ending].moves;
         let was_safe = moves[..place.index].last().is_none_or(|last| last.violated.is_empty());
-        is_fork || was_safe && !made.violated.is_empty()
+        moves[place.index].violated.first().copied().filter(|_| was_safe)
     }
 
     fn changes_table(&self, place: Place) -> bool {
@@ -92,6 +98,9 @@ impl Endings {
             |made: &Rc<Move>| shown.iter().any(|other| Rc::ptr_eq(self.move_at(*other), made));
         let listed = &moves[place.index].listed;
         let mut text = listed.summary.to_string();
+        if let Some(invariant) = self.first_harm(place) {
+            text = format!("{text} “{invariant}” is violated.");
+        }
         let whole = format!("{text} {}", listed.detail);
         if whole.chars().count() <= TEXT_MAX {
             whole.trim_end().clone_into(&mut text);
@@ -102,7 +111,7 @@ impl Endings {
                 break;
             }
             if made.panel.has_turned_since(&before.panel) {
-                let longer = format!("{}. {text}", made.title);
+                let longer = format!("{}. {text}", made.listed.action);
                 if longer.chars().count() > TEXT_LENGTH {
                     break;
                 }

@@ -70,7 +70,7 @@ impl Endings {
         }
         // A story that is all script has nothing else to show.
         if self.all.iter().any(|ending| !ending.run.interventions.is_empty()) {
-            places.retain(|place| !self.move_at(*place).is_scripted);
+            places.retain(|place| !self.move_at(*place).is_scripted());
         }
         places
     }
@@ -104,7 +104,7 @@ impl Endings {
 
     fn moves_on_screen(&mut self, run: &SavedRun, simulation: &Simulation) -> Vec<Rc<Move>> {
         let step = simulation.position().step;
-        let mut listed = simulation.whiteboard().moves();
+        let mut listed = simulation.whiteboard().history();
         let mut moves = self.known(run, &listed);
         let is_playing = |last: &mut ListedMove| (last.first_step..last.last_step).contains(&step);
         if moves.len() < listed.len() {
@@ -123,7 +123,7 @@ impl Endings {
     /// The first `count` moves of a run, which is played off screen.
     fn replay(&mut self, run: &SavedRun, count: usize) -> Result<Vec<Rc<Move>>, String> {
         let mut simulation = moves::play(run)?;
-        let mut listed = simulation.whiteboard().moves();
+        let mut listed = simulation.whiteboard().history();
         listed.truncate(count);
         let mut moves = self.known(run, &listed);
         for made in listed.into_iter().skip(moves.len()) {

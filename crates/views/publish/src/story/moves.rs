@@ -16,35 +16,38 @@ pub struct Move {
     pub id: u32,
     /// What it has done, and its steps.
     pub listed: ListedMove,
-    /// The same in a few words: `s5 wins term 3`.
-    pub title: String,
     /// The table that it leaves.
     pub panel: MovePanel,
     /// The invariants that are violated by then, in the order of time.
     pub violated: Vec<&'static str>,
-    /// Whether the script has made it, and not the user.
-    pub is_scripted: bool,
 }
 
 impl Move {
     /// The move that has just ended at the playhead.
     pub(super) fn at_playhead(id: u32, listed: ListedMove, simulation: &Simulation) -> Self {
-        let board = simulation.whiteboard();
-        let parties = Parties::default();
+        let audience = &listed.audience;
+        let parties = Parties {
+            movers: audience.actors.iter().map(|node| node.0).collect(),
+            hearers: audience.heard.iter().map(|node| node.0).collect(),
+            refusers: audience.refusals.iter().map(|(node, _)| node.0).collect(),
+        };
         Self {
             id,
-            title: listed.summary.to_string(),
             panel: MovePanel::new(&simulation.scene(Window::default()), parties),
-            violated: board.violated(),
-            is_scripted: !board.moves().iter().any(|own| own.first_step == listed.first_step),
+            violated: simulation.whiteboard().violated(),
             listed,
         }
+    }
+
+    /// Whether the script has made it, and not the user.
+    pub const fn is_scripted(&self) -> bool {
+        self.listed.intervention.is_none()
     }
 
     /// Whether this is that move, given that the moves before them are the same.
     pub(super) fn is(&self, listed: &ListedMove) -> bool {
         (self.listed.first_step, self.listed.last_step) == (listed.first_step, listed.last_step)
-            && self.listed.summary == listed.summary
+            && self.listed.command == listed.command
     }
 }
 

@@ -106,8 +106,8 @@ impl Story {
     /// The number of a move among those that the strip has of its ending.
     fn number(&self, place: Place) -> usize {
         let moves = &self.endings.all()[place.ending].moves[..=place.index];
-        let is_scripted = moves[place.index].is_scripted;
-        moves.iter().filter(|made| made.is_scripted == is_scripted).count()
+        let is_scripted = moves[place.index].is_scripted();
+        moves.iter().filter(|made| made.is_scripted() == is_scripted).count()
     }
 }
 
@@ -164,7 +164,7 @@ fn Item(ItemProps { made, number, look, is_fork, intent }: &ItemProps) -> Html {
                 title={summary}
                 onclick={intent.reform(move |_| pressed.clone().into())}
             >
-                <span class="move-title"><i>{ *number }</i>{ made.title.clone() }</span>
+                <span class="move-title"><i>{ *number }</i>{ made.listed.action.to_string() }</span>
                 { picture(&made.panel, &made.panel.measures()) }
             </button>
         </li>

@@ -11,8 +11,9 @@ use crate::ports::events::input_value;
 use crate::ui::intent::{Image, Intent, StoryExport, StoryIntent, ToolIntent};
 use crate::ui::widgets::with_icon;
 
-/// A panel that is wider than this needs a wider card.
+/// A panel that is wider than one of these needs a wider card.
 const NARROW_MAX: f64 = 170.0;
+const WIDE_MAX: f64 = 205.0;
 
 impl Story {
     pub(super) fn whole(&self, intent: &Callback<Intent>) -> Html {
@@ -22,7 +23,12 @@ impl Story {
             figure.cards().iter().zip(&told).map(|(card, told)| {
                 story_card(card, self.id(told.place), figure.measures(), intent)
             });
-        let is_wide = figure.measures().size().0 > NARROW_MAX;
+        let (width, _) = figure.measures().size();
+        let class = classes!(
+            "story-cards",
+            (width > NARROW_MAX).then_some("is-wide"),
+            (width > WIDE_MAX).then_some("is-widest"),
+        );
         let hint = if told.is_empty() {
             "Choose the moves to show, in the strip below."
         } else {
@@ -47,7 +53,7 @@ impl Story {
                     </div>
                     { self.buttons(intent) }
                 </header>
-                <ol class={classes!("story-cards", is_wide.then_some("is-wide"))}>{ for cards }</ol>
+                <ol {class}>{ for cards }</ol>
             </section>
         }
     }
