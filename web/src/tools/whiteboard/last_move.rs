@@ -3,7 +3,6 @@
 
 use playback::ListedMove;
 use render::layout::{Layout, Placement};
-use run_format::verbs::Verb;
 use system_api::whiteboard::{LateMessage, Move, NodeId, NodeSet};
 use yew::{Callback, Html, classes, html};
 
@@ -43,12 +42,20 @@ impl Whiteboard {
                 { for nodes(agreed, layout).map(|node| ink::badge(node, Badge::Heard)) }
                 { for nodes(refused, layout).map(|node| ink::badge(node, Badge::Refused)) }
                 { for audience.refusals.iter().filter_map(reason) }
-                { remarks(made, pane) }
+                { remarks(made, self.arrivals(made), pane) }
             </g>
         }
     }
 
-    /// An envelope for each node that has missed the move, and for each reply that was held.
+    /// How often the late message of a move has arrived by then, itself or as a copy.
+    fn arrivals(&self, made: &ListedMove) -> usize {
+        let Some(name) = late_message_of(made) else { return 0 };
+        let so_far = self.moves.iter().filter(|other| other.first_step <= made.first_step);
+        so_far.filter(|other| late_message_of(other) == Some(name)).count()
+    }
+
+    /// An envelope for each node that has missed the move, for each reply that was held, and for the
+    /// original of a copy.
     fn late_marks(&self, made: &ListedMove, pane: &Pane, intent: &Callback<Intent>) -> Html {
         let (layout, audience) = (&*pane.data.layout, &made.audience);
         let newest = |from: &Placement, to: &Placement| {
@@ -73,8 +80,20 @@ impl Whiteboard {
                 }
             }
         }
+        if let Some(original) =
+            self.late.iter().find(|late| late_message_of(made) == Some(late.name.as_str()))
+            && let Some(from) = layout.placement(original.id.from().0)
+            && let Some(to) = layout.placement(original.id.to().0)
+        {
+            marks.push(envelope((from, to), Some(original), layout, intent));
+        }
         marks.into_iter().collect()
     }
+}
+
+/// The name of the late message that a move delivers or copies, such as `s1>s2#3`.
+fn late_message_of(made: &ListedMove) -> Option<&str> {
+    made.command.strip_prefix("send ")?.split(' ').find(|word| word.contains('#'))
 }
 
 /// A message that has stopped on its way. A press delivers it, if that is a move here.
@@ -108,20 +127,21 @@ fn envelope(
 }
 
 /// What the picture would not show otherwise: a write that waits for its disk, a message that has
-/// arrived as a copy, and where time passes, the nodes that were left out.
-fn remarks(made: &ListedMove, pane: &Pane) -> Html {
+/// arrived more than once, and where time passes, the nodes that were left out.
+fn remarks(made: &ListedMove, arrivals: usize, pane: &Pane) -> Html {
     let (layout, world) = (&*pane.data.layout, pane.run.simulation.whiteboard().world());
     let is_timed = pane.run.system.system.spec().whiteboard.is_timed();
-    let is_copy = Verb::of_command(&made.command) == Verb::Copy;
+    // A request that nobody has heard has its envelope, which says the same.
+    let is_unheard = !made.audience.actors.is_empty() && made.audience.heard.is_empty();
     let remark = |node: &Placement| {
         let id = NodeId(node.id);
         let (text, class) = if made.audience.refusals.iter().any(|(refuser, _)| *refuser == id) {
             return None;
         } else if !is_timed && world.host(id).is_some_and(|host| host.syncing.is_some()) {
             ("not on disk", "is-held")
-        } else if is_copy && made.audience.heard.contains(id) {
-            ("got a copy", "is-held")
-        } else if is_timed && made.audience.missed.contains(id) {
+        } else if arrivals > 1 && made.audience.heard.contains(id) {
+            ("same message again", "is-held")
+        } else if is_timed && !is_unheard && made.audience.missed.contains(id) {
             ("out of touch", "is-late")
         } else {
             return None;
