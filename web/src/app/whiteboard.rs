@@ -59,11 +59,7 @@ fn entries() -> Option<&'static Entries> {
                     Some(_) => Html::default(),
                     None => app.whiteboard.row(&app.workspace, &app.callbacks.intent),
                 },
-                story: |app| match Challenge::of(&app.workspace) {
-                    // Its panel lists the moves, and its picture needs the room.
-                    Some(_) => Html::default(),
-                    None => app.whiteboard.story.view(&app.workspace, &app.callbacks.intent),
-                },
+                story: |app| app.whiteboard.story.view(&app.workspace, &app.callbacks.intent),
                 story_card: |app| app.whiteboard.story.card(),
                 bar: |app| app.challenge_bar().or_else(|| app.whiteboard_bar()),
             }

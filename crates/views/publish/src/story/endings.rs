@@ -69,7 +69,10 @@ impl Endings {
             places.extend(added.map(|index| Place { ending, index }));
         }
         // A story that is all script has nothing else to show.
-        if self.all.iter().any(|ending| !ending.run.interventions.is_empty()) {
+        let is_for_user = |ending: &Ending| {
+            !ending.run.interventions.is_empty() || ending.run.opens_with_challenge()
+        };
+        if self.all.iter().any(is_for_user) {
             places.retain(|place| !self.move_at(*place).is_scripted());
         }
         places

@@ -97,7 +97,9 @@ fn link_draws_the_figure_on_screen() {
         let card = Card { story: Some(endings.story(&told)), ..Card::default() };
         let talk = Deck { slides: vec![Content::Card(card).into()], ..Deck::default() };
         let read = deck::link::decode(&deck::link::encode(&talk).unwrap()).unwrap().unwrap();
-        assert_eq!(figure(read.slides[0].story().unwrap()), Ok(endings.figure(&told)));
+        let figures = [figure(read.slides[0].story().unwrap()).unwrap(), endings.figure(&told)];
+        let [linked, on_screen] = figures.map(|figure| figure.paint("", 5, &Theme::LIGHT));
+        assert_eq!(linked, on_screen);
         assert!(told.len() > 1);
     }
 }

@@ -134,7 +134,7 @@ struct ItemProps {
     intent: Callback<Intent>,
 }
 
-/// A component, so that a long story draws only the panels that change.
+/// A component, so that a long story renders only the items that change.
 #[function_component]
 fn Item(ItemProps { made, number, look, is_fork, intent }: &ItemProps) -> Html {
     let id = format!("move-{}", made.id);
@@ -165,10 +165,21 @@ fn Item(ItemProps { made, number, look, is_fork, intent }: &ItemProps) -> Html {
                 onclick={intent.reform(move |_| pressed.clone().into())}
             >
                 <span class="move-title"><i>{ *number }</i>{ made.listed.action.to_string() }</span>
-                { picture(&made.panel, &made.panel.measures()) }
+                <SmallPicture made={made.clone()} />
             </button>
         </li>
     }
+}
+
+#[derive(Properties, PartialEq)]
+struct SmallPictureProps {
+    made: ByAddress<Move>,
+}
+
+/// A component of its own, so that it is drawn once, however its item changes.
+#[function_component]
+fn SmallPicture(SmallPictureProps { made }: &SmallPictureProps) -> Html {
+    picture(&made.panel, &made.panel.measures())
 }
 
 /// A panel in the colours of the page. The words beside it say what it shows.

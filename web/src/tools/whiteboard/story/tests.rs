@@ -97,9 +97,12 @@ fn figure_keeps_its_edits_until_the_board_starts_over() {
 fn figure_says_when_it_is_full() {
     let mut page = Page::after(&["crash s1", "restart s1"].repeat(7));
     page.press(StoryIntent::Open);
-    let refusals = (0..PANELS_MAX).filter(|position| {
-        last_notice(&page.press(StoryIntent::Toggle(page.id(*position)))).is_some()
+    let suggested = page.story.shown();
+    let mut others = page.story.places.clone();
+    others.retain(|place| !suggested.contains(place));
+    let refusals = others.into_iter().filter(|place| {
+        last_notice(&page.press(StoryIntent::Toggle(page.story.id(*place)))).is_some()
     });
-    assert_eq!(refusals.count(), 1);
+    assert_eq!(refusals.count(), 14 - PANELS_MAX);
     assert_eq!(page.story.shown().len(), PANELS_MAX);
 }
