@@ -86,9 +86,11 @@ impl Drawing {
             Some(Visit::Tree) => Some(Shape::Server),
             None => None,
         };
-        let goes_there = |draft: &Draft| match draft.offer.act.verb() {
-            Verb::Send | Verb::Late => true,
-            verb => (verb == Verb::new("write")) == (shape == Some(Shape::Storage)),
+        let goes_there = |draft: &Draft| {
+            let verb = draft.offer.act.verb();
+            // A message that waits has its receiver already.
+            matches!(verb, Verb::Send | Verb::Late)
+                || (verb == Verb::new("write")) == (shape == Some(Shape::Storage))
         };
         let found = self.candidates.iter().position(goes_there);
         self.chosen = found.unwrap_or(0);
