@@ -143,7 +143,7 @@ impl MovePanel {
     }
 
     fn add_row(&mut self, scene: &Scene, id: ActorId, cells: Vec<Cell>) {
-        if let Some(actor) = scene.actor(id) {
+        if let Some(actor) = scene.actor(id).filter(|actor| !actor.is_hidden) {
             self.rows.push(Row { actor: actor.clone(), cells });
         }
     }
