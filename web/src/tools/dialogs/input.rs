@@ -242,7 +242,7 @@ impl Dialogs {
                 export::strip(workspace, format, &title, theme, fx);
             }
             ToolIntent::ExportStory(card, target) => {
-                self.export_story(*card, target, workspace, theme, fx)
+                self.export_story(*card, target, workspace, theme, fx);
             }
             ToolIntent::Rename(entries) => match workspace.rename(&entries, fx) {
                 Ok(()) => {
