@@ -42,6 +42,8 @@ fn report_has_moves_logs_and_late_messages_but_no_times() {
         let has_it = |word: &str| word.trim_start_matches(|c: char| !c.is_alphabetic()) == text;
         assert!(!words.any(has_it), "{text} in {}", output.stdout);
     }
+    let figure = synod(&["draw", "-", "--view", "sequence", "--format", "mermaid"], &file).stdout;
+    assert!(figure.contains("s1->>s2") && !figure.contains("clock"), "{figure}");
     assert!(synod(&["run", "-", "--json"], &file).json()["metrics"].is_object());
     synod(&["reach", "-"], &file).assert_status(0).assert_prints("\nEntries\n");
 }

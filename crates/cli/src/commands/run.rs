@@ -212,7 +212,6 @@ fn play_one(mut saved: SavedRun, options: &Run) -> Result<RunResult, Failure> {
         lanes: sim.timeline().lanes(),
         summary: if stopped_at.is_none() { summary(&mut sim) } else { String::new() },
         moves: MovesReport::of(&sim),
-        is_timeless: sim.is_on_whiteboard() && !entry.system.spec().whiteboard.is_timed(),
         alerts: sim.metrics().series().alerts,
         replies: if replays { playback::replies(sim.timeline()) } else { Vec::new() },
         lists_invariants: options.invariants,

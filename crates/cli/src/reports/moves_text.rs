@@ -15,6 +15,9 @@ const LATE_MAX: usize = 100;
 pub(crate) struct MovesReport {
     moves: Vec<ListedMove>,
     late: Vec<LateMessage>,
+    is_timed: bool,
+    /// Whether the run ends on the whiteboard of a system in which time does not matter.
+    pub(crate) is_timeless: bool,
 }
 
 impl MovesReport {
@@ -24,7 +27,9 @@ impl MovesReport {
         let mut moves = board.history();
         moves.retain(|made| made.first_step <= simulation.position().step);
         let late = if simulation.is_on_whiteboard() { board.late_messages() } else { Vec::new() };
-        (!moves.is_empty()).then_some(Self { moves, late })
+        let is_timed = simulation.setup().config().system.spec().whiteboard.is_timed();
+        let is_timeless = simulation.is_on_whiteboard() && !is_timed;
+        (!moves.is_empty()).then_some(Self { moves, late, is_timed, is_timeless })
     }
 
     /// Writes each move with its whole caption.
@@ -41,19 +46,14 @@ impl MovesReport {
     }
 
     /// Writes what the moves have left: the tables of the scene, and the late messages.
-    pub(crate) fn write_state(
-        &self,
-        scene: &Scene,
-        is_timed: bool,
-        out: &mut dyn Write,
-    ) -> io::Result<()> {
+    pub(crate) fn write_state(&self, scene: &Scene, out: &mut dyn Write) -> io::Result<()> {
         for panel in &scene.panels {
             match panel {
                 // Where the servers agree by themselves, their logs are beside the point.
-                Panel::Log(log) if !is_timed => write_logs(log, scene, out)?,
+                Panel::Log(log) if !self.is_timed => write_logs(log, scene, out)?,
                 Panel::Grid(grid) => write_grid(grid, out)?,
                 Panel::Tree(tree) => write_tree(tree, out)?,
-                Panel::Table(table) if is_timed => {
+                Panel::Table(table) if self.is_timed => {
                     let head = [String::new()].into_iter().chain(table.columns.clone()).collect();
                     let rows = table.rows.iter().map(|(actor, cells)| {
                         [name(scene, *actor)].into_iter().chain(cells.clone()).collect()

@@ -31,8 +31,6 @@ pub(crate) struct RunResult {
     pub(crate) summary: String,
     /// What has happened on its whiteboard, if anything has.
     pub(crate) moves: Option<MovesReport>,
-    /// Whether it ends on the whiteboard of a system in which time does not matter.
-    pub(crate) is_timeless: bool,
     /// The alerts that fired.
     pub(crate) alerts: Vec<Alert>,
     /// The replies to the commands, if no console prints them and the report is text.

@@ -59,7 +59,7 @@ fn report(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
     prediction::write(&result.config, out)?;
     let steps = position.step;
     // The times of such moves are only those of their messages, and say nothing of the protocol.
-    let timeless_moves = result.moves.as_ref().filter(|_| result.is_timeless);
+    let timeless_moves = result.moves.as_ref().filter(|moves| moves.is_timeless);
     if timeless_moves.is_some() {
         writeln!(out, "Ran on the whiteboard, in {steps} steps.")?;
     } else {
@@ -94,8 +94,7 @@ fn report(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
     }
     if let Some(moves) = &result.moves {
         moves.write_moves(out)?;
-        let is_timed = result.config.system.spec().whiteboard.is_timed();
-        moves.write_state(&result.frame.scene, is_timed, out)?;
+        moves.write_state(&result.frame.scene, out)?;
     }
     report_invariants(result, out)?;
     report_seeds(result, out)?;
@@ -185,7 +184,7 @@ fn report_invariants(result: &RunResult, out: &mut dyn Write) -> io::Result<()> 
         writeln!(out, "  Not checked: {unchecked}")?;
     }
     if let Some(violation) = &result.frame.violation {
-        let is_timeless = result.is_timeless && result.moves.is_some();
+        let is_timeless = result.moves.as_ref().is_some_and(|moves| moves.is_timeless);
         let at =
             if is_timeless { String::new() } else { format!("{}, ", show_us(violation.at_us)) };
         let ViolationReport { invariant, step, evidence, .. } = violation;

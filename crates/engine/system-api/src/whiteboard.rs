@@ -98,6 +98,8 @@ pub struct WhiteboardSpec {
     ///
     /// Without any lines, the results are the key notes.
     pub sentences: &'static str,
+    /// Without such lines, the codes of the notes that are refusals, with the words for the picture.
+    pub refusals: &'static [(&'static str, &'static str)],
 }
 
 impl WhiteboardSpec {
@@ -116,6 +118,7 @@ impl WhiteboardSpec {
         timing: None,
         goals: &[],
         sentences: "",
+        refusals: &[],
     };
 
     /// Whether timers expire while a move plays.

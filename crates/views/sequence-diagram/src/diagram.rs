@@ -441,6 +441,10 @@ impl Diagram {
         let key_events = key_events.chain(record.phase().and(record.notes.last()));
         let commit = record.notes.iter().find(|(_, mark)| *mark == Some(MarkKind::Commit));
         if let StepInput::Fault { command, sentence, heals } = &record.input {
+            // A move that only delivers messages begins with this step, which changes nothing.
+            if command == "whiteboard" {
+                return;
+            }
             let shape = if *heals { MarkShape::Healed } else { MarkShape::Fault };
             let label = match record.hold {
                 // The arrow shows which message it is, so its id would only puzzle.

@@ -182,24 +182,7 @@ impl Whiteboard {
         let input =
             |field, label: &str, placeholder| self.form.input(field, label, placeholder, &send);
         let goals = challenges::goals(&pane.run.simulation);
-        let choice = |field: usize, label: &'static str, none: &'static str, chosen: &str| {
-            let option = |goal: &String| {
-                html! { <option value={goal.clone()} selected={goal == chosen}>{ goal.clone() }</option> }
-            };
-            let group = |(label, goals): &(&'static str, Vec<String>)| {
-                html! { <optgroup label={*label}>{ for goals.iter().map(option) }</optgroup> }
-            };
-            let edit = move |event: Event| AuthorIntent::Edit(field, input_value(&event));
-            html! {
-                <label class="form-field wide">
-                    { label }
-                    <select id={format!("goal-field-{field}")} class="field" onchange={send.reform(edit)}>
-                        <option value="" selected={chosen.is_empty()}>{ none }</option>
-                        { for goals.iter().filter(|(_, goals)| !goals.is_empty()).map(group) }
-                    </select>
-                </label>
-            }
-        };
+        let choice = |field, texts, chosen: &str| goal_field(field, texts, chosen, &goals, &send);
         let hint = |number: usize| input(GOAL + number, &format!("Hint {number}"), String::new());
         let onsubmit = send.reform(|event: SubmitEvent| {
             event.prevent_default();
@@ -215,8 +198,8 @@ impl Whiteboard {
             >
                 <h2 id="goal-title">{ "Set a goal" }</h2>
                 { self.start_field(&send) }
-                { choice(CONDITION, "Goal", "Choose…", &self.first_condition(pane)) }
-                { choice(THEN, "And then", "nothing more", &self.form.fields[THEN]) }
+                { choice(CONDITION, ["Goal", "Choose…"], &self.first_condition(pane)) }
+                { choice(THEN, ["And then", "nothing more"], &self.form.fields[THEN]) }
                 <details>
                     <summary>{ "Another condition" }</summary>
                     { input(OWN_CONDITION, "As a script has it", self.condition(pane)) }
@@ -249,6 +232,32 @@ impl Whiteboard {
                 </div>
             </form>
         }
+    }
+}
+
+/// A list of goals, with its label and the text for choosing none.
+fn goal_field(
+    field: usize,
+    [label, none]: [&'static str; 2],
+    chosen: &str,
+    goals: &[(&'static str, Vec<String>)],
+    send: &Callback<AuthorIntent>,
+) -> Html {
+    let option = |goal: &String| {
+        html! { <option value={goal.clone()} selected={goal == chosen}>{ goal.clone() }</option> }
+    };
+    let group = |(label, goals): &(&'static str, Vec<String>)| {
+        html! { <optgroup label={*label}>{ for goals.iter().map(option) }</optgroup> }
+    };
+    let edit = move |event: Event| AuthorIntent::Edit(field, input_value(&event));
+    html! {
+        <label class="form-field wide">
+            { label }
+            <select id={format!("goal-field-{field}")} class="field" onchange={send.reform(edit)}>
+                <option value="" selected={chosen.is_empty()}>{ none }</option>
+                { for goals.iter().filter(|(_, goals)| !goals.is_empty()).map(group) }
+            </select>
+        </label>
     }
 }
 

@@ -101,7 +101,7 @@ impl CauseTest {
             experiment: PendingReplay::open(system, &saved, &effect, purpose),
             decisions: Decisions::new(effect.period().map_or(0, Period::first_step)),
             attempts: Attempts::default(),
-            record: Record::new(saved, config, effect.is_violation()),
+            record: Record::new(saved, config, &effect),
             effect,
             results: BTreeMap::new(),
             conclusions: Conclusions::default(),

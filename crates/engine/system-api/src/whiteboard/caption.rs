@@ -50,11 +50,13 @@ pub(super) struct CaptionBuilder<'a> {
     position: Position<'a>,
     detail: Detail,
     notes: Vec<CaptionNote>,
+    /// The refusals that have no line of their own.
+    plain_refusals: Vec<(NodeId, &'static str)>,
 }
 
 impl<'a> CaptionBuilder<'a> {
     pub(super) const fn new(position: Position<'a>, detail: Detail) -> Self {
-        Self { position, detail, notes: Vec::new() }
+        Self { position, detail, notes: Vec::new(), plain_refusals: Vec::new() }
     }
 
     pub(super) fn is_wanted(&self) -> bool {
@@ -65,6 +67,12 @@ impl<'a> CaptionBuilder<'a> {
     pub(super) fn observe(&mut self, world: &World<Cluster>, node: NodeId, note: &Note) {
         if !self.is_wanted() {
             return;
+        }
+        let system = world.config().system;
+        for (code, words) in system.spec().whiteboard.refusals {
+            if system.note(world, node, note).code == *code {
+                self.plain_refusals.push((node, words));
+            }
         }
         let Some(new) = CaptionNote::of(Position { world, ..self.position }, node, note) else {
             return;
@@ -84,6 +92,7 @@ impl<'a> CaptionBuilder<'a> {
 
     pub(super) fn forget(&mut self) {
         self.notes.clear();
+        self.plain_refusals.clear();
     }
 
     /// What one of these nodes has last set out to do.
@@ -121,7 +130,8 @@ impl<'a> CaptionBuilder<'a> {
 
     /// The first refusal of each node.
     fn refusals(&self) -> Vec<(NodeId, &'static str)> {
-        let mut refusals: Vec<(NodeId, &'static str)> = Vec::new();
+        let mut refusals = self.plain_refusals.clone();
+        refusals.dedup();
         for note in &self.notes {
             if let Part::Refusal(words) = note.part
                 && refusals.iter().all(|(node, _)| *node != note.node)

@@ -212,7 +212,12 @@ fn own_moves(world: &World<Cluster>, node: NodeId) -> Vec<Candidate> {
         if first.for_leader.is_some_and(|for_leader| for_leader != leads(world, node)) {
             return None;
         }
-        let command = button.command_for(&name).replace("{client}", &client);
+        // A request is the client's command, also where a server offers it.
+        let command = if button.command.starts_with("{client}") {
+            button.command.replace("{client}", &client).replace("{node}", &name)
+        } else {
+            button.command_for(&name)
+        };
         Some(Candidate { label: first.label.to_owned(), command, act: None })
     };
     let mut moves: Vec<Candidate> = spec.moves.iter().filter_map(candidate).collect();

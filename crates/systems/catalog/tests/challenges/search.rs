@@ -29,7 +29,6 @@ fn with_moves(mut run: SavedRun, moves: &[&str]) -> SavedRun {
 fn solve(run: &SavedRun, tries: u64) -> Option<Vec<String>> {
     let SearchProgress { advice, tried, .. } =
         search(&run.without_solutions(), Purpose::Author(tries));
-    println!("{}: {tried} tries", run.title);
     assert!(tried <= tries);
     let commands = advice?.commands;
     assert_eq!(attempt(run, &commands).1, TaskState::Solved, "{commands:?}");
@@ -65,7 +64,7 @@ fn goals_beyond_the_levels_are_reached() {
     let members = [("servers", "4"), ("spare", "2"), ("bug", "change-without-own-commit")];
     let first_change = ["timeout s1 heard by s2 s3 s4", "member add s5 to s1 heard by s5"];
     let second_change = ["timeout s4 heard by s2 s3", "member add s6 to s4 heard by s3 s6"];
-    let goals = [
+    let goals = vec![
         (board("pbft", &[], &[]), "s4 executed 1"),
         (board("pbft", &[], &[]), "s2 view 1, then s2 executed 1"),
         (board("pbft", &[], &[]), "c1 done 1, then s3 view 1"),

@@ -65,6 +65,7 @@ impl Change<'_> {
     }
 
     /// Each claim of one sentence, with whether it is true.
+    #[expect(clippy::too_many_lines, reason = "a row for each kind of sentence")]
     fn claims(&self, sentence: &str) -> Vec<(&'static str, bool)> {
         let (world, audience) = (self.world(), &self.made.audience);
         let system = world.config().system;
@@ -160,7 +161,7 @@ impl Change<'_> {
                 let copies = log.rows.iter().filter(|row| row.cell(number(slot)).is_some());
                 claims.push(("slot chosen", copies.count() > log.rows.len() / 2));
             }
-            ["has" | "have", "prepared", _] => {
+            ["has" | "have", "prepared", ..] => {
                 claims.push((
                     "prepared",
                     all(&|node| self.value(node, "prepared").as_deref() != Some("0")),
@@ -170,8 +171,7 @@ impl Change<'_> {
                 claims.push(("acts", all(&|node| self.value(node, "acts").is_some())));
             }
             ["has", "set", "the", "key,", ..]
-            | ["acquires", ..]
-            | ["holds", ..]
+            | ["acquires" | "holds", ..]
             | ["leads", "with", ..] => {
                 claims.push(("holds", all(&|node| self.value(node, "holds").is_some())));
             }
@@ -226,6 +226,5 @@ fn captions_agree_with_the_state() {
     }
     tally.false_claims.sort_by_key(String::len);
     assert!(tally.false_claims.is_empty(), "{}", tally.false_claims.join("\n"));
-    println!("{:?}", tally.judged);
     assert_eq!(tally.judged.len(), 16, "a kind of claim was never made: {:?}", tally.judged);
 }

@@ -49,6 +49,7 @@ pub(crate) const WHITEBOARD: WhiteboardSpec = WhiteboardSpec {
         Button::only_first("release", "c", "Release"),
     ],
     timing: Some(Timing::new(&[ENDS_WAIT])),
+    refusals: &[("denied", "lock is taken"), ("write-rejected", "old token")],
     goals: &[
         NodeConditions { prefixes: &["c"], examples: &["holds"] },
         NodeConditions { prefixes: &["db"], examples: &["written c1", "written c2"] },

@@ -158,13 +158,12 @@ fn Item(ItemProps { made, number, look, is_fork, intent }: &ItemProps) -> Html {
             }
             <button
                 type="button"
-                aria-label={format!("Move {number}: {summary}")}
                 aria-current={(*look == Look::Current).then_some("step")}
                 aria-pressed={is_chosen.map(|is_chosen| is_chosen.to_string())}
                 title={summary}
                 onclick={intent.reform(move |_| pressed.clone().into())}
             >
-                <span class="move-title"><i>{ *number }</i>{ made.listed.action.to_string() }</span>
+                <span class="move-title"><i>{ *number }</i>{ " " }{ made.listed.action.to_string() }</span>
                 <SmallPicture made={made.clone()} />
             </button>
         </li>

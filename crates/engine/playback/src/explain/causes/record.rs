@@ -14,6 +14,7 @@ use verify::{ActionState, Run};
 use super::candidates::{
     Candidate, Removal, action_kind, affected_message, message_sentence, of_move, of_settings,
 };
+use super::effect::Effect;
 use super::report::CauseKind;
 use super::search::{Timing, Trial};
 use crate::wording::actions::Sentences;
@@ -62,11 +63,12 @@ pub(super) struct Recorder {
 }
 
 impl Record {
-    pub(super) const fn new(saved: SavedRun, config: Config, has_no_gaps: bool) -> Self {
+    pub(super) const fn new(saved: SavedRun, config: Config, effect: &Effect) -> Self {
         Self {
             saved,
             config,
-            has_no_gaps,
+            // An interval is recognised by its time.
+            has_no_gaps: effect.is_violation(),
             ends_on_whiteboard: false,
             actions: Vec::new(),
             unsent: Vec::new(),
