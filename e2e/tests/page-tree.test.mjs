@@ -41,7 +41,7 @@ test("the leader crashes, exactly one watch fires, and its successor leads", asy
   await eventually.equal(() => page.locator(".tree-watch.has-fired").count(), 1, "one arrow turns round");
   await eventually.deepEqual(texts(page, ".tree-node.is-gone text"), ["n-0", "deleted"]);
   await eventually.match(() => page.locator(".tree-node.is-gone title").textContent(), /^\/election\/c1\S+-n-0000000000/);
-  await eventually.deepEqual(roles(page), ["crashed", "Notified", "Waiting", "Waiting", "Waiting"]);
+  await eventually.deepEqual(roles(page), ["crashed", "Being notified", "Waiting", "Waiting", "Waiting"]);
   await api(page).seek(LED_US);
   const lines = await reading(page);
   assert.ok(lines.some((line) => /^Znode tree on s3 .*: c2 acts as leader of \/election; 3 wait\.$/.test(line)), lines.join("\n"));

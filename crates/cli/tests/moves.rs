@@ -58,7 +58,8 @@ fn report_has_the_ballots() {
 
 #[test]
 fn report_says_that_a_move_was_cut_off() {
-    let file = script("etcd", "", "delay all constant 150ms; c1 put x 1 heard by all");
+    let file =
+        script("etcd", "", "wait heard by all; delay all constant 150ms; c1 put x 1 heard by all");
     synod(&["run", "-"], &file).assert_prints("so it stops after 2000 steps.");
 }
 
@@ -70,6 +71,23 @@ fn change_of_members_is_a_move_unless_it_is_rejected() {
     output.assert_status(0).assert_prints("s1 appends “member add s4”, heard by s2 and s4.");
     let output = run("timeout s1 heard by all; member add s4 to s1 heard by all");
     output.assert_status(2).assert_prints("is refused: s1 rejects “member add s4”");
+}
+
+/// In 2.0 these moves missed a hearer that they name, with the digests 9ae7e63c127bee35 and
+/// f24314b3cf44ad27.
+#[test]
+fn corrected_moves_keep_their_digests() {
+    let members = "timeout s1 heard by all; send s1 heard by all; c1 put x 1 to s1 heard by s2; \
+                   member add s4 to s1 heard by s3 s4";
+    let request = "s2 change-view heard by s1 s3; s3 change-view heard by s1 s2; \
+                   send s2 heard by s1; c1 put x 1 heard by s2; send s1 heard by s2";
+    for (system, config, moves, digest) in [
+        ("raft", "servers = 3, spare = 1, clients = 1, think = 'off'", members, "42ffb1f476d7a75f"),
+        ("pbft", "think = 'off'", request, "8ce91580da26f4d0"),
+    ] {
+        let report = synod(&["run", "-", "--json"], &script(system, config, moves)).json();
+        assert_eq!(report["digest"], digest);
+    }
 }
 
 #[test]

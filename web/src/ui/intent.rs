@@ -32,7 +32,7 @@ pub(crate) use self::deck::{
 pub(crate) use self::diagram::{DiagramFile, DiagramIntent, DiagramOption};
 pub(crate) use self::dialog::{
     DialogAction, DialogIntent, ExportAction, Image, ShareIntent, SharePanel, ShareScope,
-    ToolAction, ToolIntent,
+    StoryExport, ToolAction, ToolIntent,
 };
 pub(crate) use self::fault::{FaultAction, FaultIntent};
 pub(crate) use self::learn::LearnAction;
@@ -40,7 +40,7 @@ pub(crate) use self::page::{Arrows, PageAction, SingleKeys};
 pub(crate) use self::playback::{PlaybackAction, PlaybackIntent, QuestionAction};
 pub(crate) use self::playground::PlaygroundIntent;
 pub(crate) use self::run::{RunAction, RunIntent};
-pub(crate) use self::story::{StoryExport, StoryIntent};
+pub(crate) use self::story::StoryIntent;
 pub(crate) use self::table::{ActionInfo, HelpSection, action_info, action_rows};
 pub(crate) use self::version::VersionIntent;
 pub(crate) use self::view::{LaneInterval, MainView, Tab, ViewAction, ViewIntent, WhyIntent};
@@ -222,3 +222,9 @@ fn is_used_by_element(press: &KeyPress) -> bool {
 
 #[cfg(test)]
 mod tests;
+
+impl From<StoryIntent> for Intent {
+    fn from(intent: StoryIntent) -> Self {
+        Self::Whiteboard(WhiteboardIntent::Story(intent))
+    }
+}

@@ -28,9 +28,10 @@ pub fn may_be_move(text: &str) -> bool {
 /// quotes, or `timeout s5 to s3`. Such a text is a move only if it is no other command.
 pub fn resembles_move(text: &str) -> bool {
     let lower = text.to_ascii_lowercase();
+    let has_receivers = |command: &str| command.contains(" to ") && has_verb(command, &["timeout"]);
     may_be_move(text)
         || [" heard by", " heard only by"].iter().any(|words| lower.contains(words))
-        || lower.contains(" to ") && has_verb(text, &["timeout"])
+        || lower.split([';', '\n', LINE_BREAK]).any(has_receivers)
 }
 
 /// Whether a command in this text may be a move, or goes to the whiteboard.
@@ -48,6 +49,12 @@ pub(crate) fn has_verb(text: &str, verbs: &[&str]) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn timeout_is_a_move_only_with_its_own_receivers() {
+        assert!(may_use_whiteboard("timeout s5 to s3 s4"));
+        assert!(!may_use_whiteboard("c1 put x 7 to s1; timeout s2 election"));
+    }
 
     #[test]
     fn only_unquoted_hearers_make_a_move() {

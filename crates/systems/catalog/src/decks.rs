@@ -199,6 +199,9 @@ pub const COURSE: &[BuiltIn] = &[
 /// The levels in which a reader breaks a cluster by hand. It is no lesson, and has no article.
 pub const CHALLENGES: &BuiltIn = &without_code("challenges", "Challenges");
 
+/// The id of the challenge that lacks no rule, and so cannot be won.
+pub(crate) const LAST_LEVEL: &str = "raft";
+
 /// The id of the first challenge of each system that has any.
 pub(crate) const FIRST_LEVELS: [(&str, &str); 5] = [
     ("raft", "half-quorum"),

@@ -199,5 +199,5 @@ fn notified_client_does_not_show_its_previous_event() {
     let placements = tree::arrange(&scene, 948.0, 430.0).placements;
     let client = placements.iter().find(|node| scene.actor_name(node.id) == "c2").unwrap();
     let texts: Vec<&str> = client.label.lines.iter().map(|line| line.text.as_str()).collect();
-    assert_eq!(texts, ["Notified", "on s3"]);
+    assert_eq!(texts, ["Being notified", "on s3"]);
 }

@@ -2,6 +2,7 @@
 
 pub(crate) mod picture;
 mod story;
+mod themes;
 
 use publish::card::{Companion, Layout, Still, direction};
 use run_format::deck::{Card, Content, Deck};

@@ -38,7 +38,8 @@ impl Whiteboard {
                 { ink::arrows(audience.actors, agreed, "is-heard", layout) }
                 { ink::arrows(audience.actors, refused, "is-refused", layout) }
                 <g>{ self.late_marks(made, pane, intent) }</g>
-                { for nodes(audience.actors, layout).map(|node| ink::ring(node, "is-actor", layout)) }
+                { for nodes(audience.actors, layout)
+                    .map(|node| ink::ring(node, "is-actor", layout)) }
                 { for nodes(agreed, layout).map(|node| ink::badge(node, Badge::Heard)) }
                 { for nodes(refused, layout).map(|node| ink::badge(node, Badge::Refused)) }
                 { for audience.refusals.iter().filter_map(reason) }

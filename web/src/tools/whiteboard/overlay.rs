@@ -17,7 +17,8 @@ use crate::ui::widgets::tone_class;
 use crate::workspace::Workspace;
 
 /// A hand that points at the origin with its index finger. It is Lucide's `pointer`.
-const HAND: &str = "M22 14a8 8 0 0 1-8 8h-2c-2.8 0-4.5-.86-5.99-2.34l-3.6-3.6a2 2 0 0 1 2.83-2.82L6 14V4\
+const HAND: &str = "\
+    M22 14a8 8 0 0 1-8 8h-2c-2.8 0-4.5-.86-5.99-2.34l-3.6-3.6a2 2 0 0 1 2.83-2.82L6 14V4\
     a2 2 0 0 1 4 0v5a2 2 0 0 1 4 0v1a2 2 0 0 1 4 0v1a2 2 0 0 1 4 0z";
 
 impl Whiteboard {

@@ -80,7 +80,7 @@ pub(crate) enum ToolIntent {
     SaveDiagram(DiagramFile),
     SaveStrip(Image),
     /// Takes the story of the whiteboard, which this card has, somewhere else.
-    ExportStory(Box<run_format::deck::Card>, super::StoryExport),
+    ExportStory(Box<run_format::deck::Card>, StoryExport),
     /// Replaces the display names by these, each with the id of its node.
     Rename(Vec<(String, String)>),
     /// Starts the playground again from these rows of a given state, or without one.
@@ -175,4 +175,13 @@ pub(crate) enum ShareIntent {
     /// Whether a slide file has only the slide on screen, and not its whole deck.
     OnlyThisSlide(bool),
     Notes(SpeakerNotes),
+}
+
+/// Where a story is to go.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum StoryExport {
+    Link,
+    Image(Image),
+    /// The user's talk, as one slide.
+    Talk,
 }

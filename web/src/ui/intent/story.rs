@@ -1,7 +1,5 @@
 //! User input in the strip of a whiteboard, and in its whole story.
 
-use super::{Image, Intent, WhiteboardIntent};
-
 /// A change of what the story shows. A move is named by its id.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum StoryIntent {
@@ -14,19 +12,4 @@ pub(crate) enum StoryIntent {
     Toggle(u32),
     Reword(u32, String),
     Retitle(String),
-}
-
-/// Where a story is to go.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum StoryExport {
-    Link,
-    Image(Image),
-    /// The user's talk, as one slide.
-    Talk,
-}
-
-impl From<StoryIntent> for Intent {
-    fn from(intent: StoryIntent) -> Self {
-        Self::Whiteboard(WhiteboardIntent::Story(intent))
-    }
 }

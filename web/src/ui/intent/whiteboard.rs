@@ -30,7 +30,7 @@ pub(crate) enum WhiteboardIntent {
     GoTo(u64),
     Challenge(ChallengeIntent),
     Author(AuthorIntent),
-    Story(super::StoryIntent),
+    Story(super::story::StoryIntent),
 }
 
 /// A drag from a node, or from an entry of its log.

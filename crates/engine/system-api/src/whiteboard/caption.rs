@@ -265,7 +265,15 @@ fn audience(board: &Board<'_>, made: &Move) -> Audience {
     } else if is_write(board, made) {
         // An old message does not tell a follower of the write, unless it is the one that it refuses.
         let refusers = refusals.iter().map(|(node, _)| *node).collect();
-        board.heard.intersection(board.heard_news.union(refusers))
+        // A follower that lags may have got only the entries before it.
+        let lags = |follower: NodeId| match (board.spec.log, actors.first()) {
+            (Some(log), Some(leader)) => {
+                (log.length)(world, follower) < (log.length)(world, leader)
+            }
+            _ => false,
+        };
+        let informed: NodeSet = board.heard_news.iter().filter(|node| !lags(*node)).collect();
+        board.heard.intersection(informed.union(refusers))
     } else {
         board.heard.union(board.heard_news.without(clients).intersection(board.hearers))
     };

@@ -165,5 +165,5 @@ const HARD_ONES: &[Level] = &[
         rule: "The primary's PRE-PREPARE is its vote, so a PREPARE from it does not count.",
         rescue: "The primary has only one vote, so only one of its two stories finds a quorum.",
     },
-    Level { id: "raft", rule: "", rescue: "" },
+    Level { id: crate::decks::LAST_LEVEL, rule: "", rescue: "" },
 ];

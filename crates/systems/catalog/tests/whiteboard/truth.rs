@@ -12,7 +12,7 @@ use sim::{Choice, World};
 use synod_catalog::LISTINGS;
 use system_api::whiteboard::{Position, plan_text};
 use system_api::{Cluster, Role};
-use verify::Rng;
+use verify::{Rng, SystemUnderTest};
 
 use super::board;
 use super::random::random_command;
@@ -58,6 +58,16 @@ impl Change<'_> {
     fn value(&self, node: NodeId, key: &str) -> Option<String> {
         let values = self.world().config().system.condition_values(self.world(), node);
         values.into_iter().rfind(|(own, _)| *own == key).map(|(_, value)| value)
+    }
+
+    /// Whether a condition of a script holds for this node.
+    fn is_so(&self, node: NodeId, state: &str) -> bool {
+        let text = format!("{} {state}", self.world().name(node));
+        Cluster::holds(
+            &Cluster::condition(self.world().config(), &text).unwrap(),
+            self.world(),
+            &[],
+        )
     }
 
     fn epoch(&self, world: &World<Cluster>, node: NodeId) -> Option<u64> {
@@ -168,12 +178,12 @@ impl Change<'_> {
                 ));
             }
             ["has", "the", "lowest", "znode,", ..] => {
-                claims.push(("acts", all(&|node| self.value(node, "acts").is_some())));
+                claims.push(("acts", all(&|node| self.is_so(node, "acts"))));
             }
             ["has", "set", "the", "key,", ..]
             | ["acquires" | "holds", ..]
             | ["leads", "with", ..] => {
-                claims.push(("holds", all(&|node| self.value(node, "holds").is_some())));
+                claims.push(("holds", all(&|node| self.is_so(node, "holds"))));
             }
             _ => {}
         }
@@ -226,5 +236,5 @@ fn captions_agree_with_the_state() {
     }
     tally.false_claims.sort_by_key(String::len);
     assert!(tally.false_claims.is_empty(), "{}", tally.false_claims.join("\n"));
-    assert_eq!(tally.judged.len(), 16, "a kind of claim was never made: {:?}", tally.judged);
+    assert_eq!(tally.judged.len(), 17, "a kind of claim was never made: {:?}", tally.judged);
 }

@@ -203,7 +203,7 @@ fn tree_svg_is_well_formed() {
             let svg = paint_with_logs(&scene, &layout, &theme);
             assert_eq!(check_xml(&svg), Ok(()));
             assert!(!svg.contains("<script") && svg.contains(">n-3</text>"));
-            assert_eq!(svg.matches(">Notified</text>").count(), 1, "one watch has fired");
+            assert_eq!(svg.matches(">Being notified</text>").count(), 1, "one watch has fired");
         }
     }
 }

@@ -2,10 +2,10 @@
 
 use publish::card::{PHONE_PICTURE, PictureRoom, Still, table};
 use publish::player::PRINT_THEME;
-use render::svg::Theme;
 use run_format::deck::{Content, Deck};
-use yew::{Html, classes, html};
+use yew::{Html, html};
 
+use super::themes::in_both_themes;
 use super::{figure, story};
 use crate::ports::files::image_url;
 
@@ -60,17 +60,4 @@ fn still(deck: &Deck, index: usize) -> Option<Still<'_>> {
         return (story::entries()?.still)(deck, index);
     }
     Still::chosen(deck, index).ok()?
-}
-
-/// An image cannot read the page's colours, so the style sheet shows one of two.
-pub(super) fn in_both_themes(
-    class: Option<&'static str>,
-    draw: &mut dyn FnMut(&'static Theme) -> String,
-) -> Html {
-    let image = |(name, theme): (&'static str, &'static Theme)| {
-        html! {
-            <img class={classes!("still", name, class)} src={image_url(&draw(theme))} alt="" />
-        }
-    };
-    [("is-light", &Theme::LIGHT), ("is-dark", &Theme::DARK)].into_iter().map(image).collect()
 }

@@ -6,7 +6,7 @@ use publish::story;
 use run_format::deck::{Deck, Story};
 use yew::{Html, html};
 
-use super::picture::in_both_themes;
+use super::themes::in_both_themes;
 use crate::ports::files::image_url;
 
 /// The room below the title of a card that has no points.

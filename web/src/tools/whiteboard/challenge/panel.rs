@@ -149,7 +149,10 @@ impl Whiteboard {
                         { for self.moves.iter().map(item) }
                         if let Some((question, next)) = &prompt {
                             <li id={NEWS}>
-                                <p>{ told(question) }{ " " }<span class="next">{ next.clone() }</span></p>
+                                <p>
+                                    { told(question) }{ " " }
+                                    <span class="next">{ next.clone() }</span>
+                                </p>
                             </li>
                         }
                     </ol>
@@ -172,9 +175,19 @@ impl Whiteboard {
                     { button("do-hint", ("lightbulb", label), "", own(sent)) }
                 }
                 if !challenge.is_over() {
-                    { button("do-undo", ("undo-2", "Undo"), "quiet", on_action(FaultAction::Undo, intent)) }
+                    { button(
+                        "do-undo",
+                        ("undo-2", "Undo"),
+                        "quiet",
+                        on_action(FaultAction::Undo, intent),
+                    ) }
                 }
-                { button("start-over", ("rotate-ccw", "Start over"), "quiet", own(ChallengeIntent::StartOver)) }
+                { button(
+                    "start-over",
+                    ("rotate-ccw", "Start over"),
+                    "quiet",
+                    own(ChallengeIntent::StartOver),
+                ) }
                 if !challenge.is_solved && challenges::may_go_live(&pane.run.saved) {
                     { mode_switch(pane, intent) }
                 }
@@ -195,7 +208,12 @@ fn card(challenge: &Challenge<'_>) -> Html {
         _ if challenge.is_solved => {
             let evidence = challenges::harm(simulation).map(|told| told.clone().finished());
             let evidence = evidence.map(|told| spotlight::sentence(&told, &pane.data.frame.scene));
-            let harm = html! { <>{ isolated(&challenge.goal.caption) }{ " " }<span class="evidence-line">{ evidence }</span></> };
+            let harm = html! {
+                <>
+                    { isolated(&challenge.goal.caption) }{ " " }
+                    <span class="evidence-line">{ evidence }</span>
+                </>
+            };
             ("The harm", harm)
         }
         (Some(level), _) if challenge.is_rescued() && is_built_in => {

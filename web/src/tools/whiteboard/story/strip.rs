@@ -14,7 +14,7 @@ use crate::base::ByAddress;
 use crate::pane::stage::pieces;
 use crate::ports::document;
 use crate::ui::intent::{Intent, StoryIntent};
-use crate::ui::widgets::with_icon;
+use crate::ui::widgets::{never_empty, with_icon};
 use crate::workspace::Workspace;
 
 /// The id of the list of moves.
@@ -163,7 +163,9 @@ fn Item(ItemProps { made, number, look, is_fork, intent }: &ItemProps) -> Html {
                 title={summary}
                 onclick={intent.reform(move |_| pressed.clone().into())}
             >
-                <span class="move-title"><i>{ *number }</i>{ " " }{ made.listed.action.to_string() }</span>
+                <span class="move-title">
+                    <i>{ *number }</i>{ " " }{ made.listed.action.to_string() }
+                </span>
                 <SmallPicture made={made.clone()} />
             </button>
         </li>
@@ -178,7 +180,7 @@ struct SmallPictureProps {
 /// A component of its own, so that it is drawn once, however its item changes.
 #[function_component]
 fn SmallPicture(SmallPictureProps { made }: &SmallPictureProps) -> Html {
-    picture(&made.panel, &made.panel.measures())
+    never_empty(picture(&made.panel, &made.panel.measures()))
 }
 
 /// A panel in the colours of the page. The words beside it say what it shows.
