@@ -67,17 +67,18 @@ pub(crate) fn why(options: &Options, out: &mut dyn Write) -> Result<u8, Failure>
     let saved = options.source.open()?;
     let mut simulation = crate::input::source::open_with_ids(&saved)?;
     let (target, end_us) = draw::destination(&saved, options.at_us);
-    if saved.may_use_whiteboard() {
-        // The test of a setting needs the moves after the violation too.
-        while seek(&mut simulation, Seek::To(end_us)) == StopReason::Violation {}
-        simulation.seek(Seek::AfterStep(0), STEPS);
-    }
     if options.at_us.is_none() {
         seek(&mut simulation, Seek::To(end_us));
     }
     if options.at_us.is_some() || target == Seek::SavedPosition && !has_violation(&mut simulation) {
         simulation.seek(Seek::AfterStep(0), STEPS);
         while seek(&mut simulation, target) == StopReason::Violation {}
+    }
+    if simulation.is_on_whiteboard() && has_violation(&mut simulation) {
+        // The test of a setting needs the moves after the violation too.
+        let step = simulation.position().step;
+        while seek(&mut simulation, Seek::To(end_us)) == StopReason::Violation {}
+        while seek(&mut simulation, Seek::AfterStep(step)) == StopReason::Violation {}
     }
     if let Some(violation) = simulation.frame(scene::Window::default()).violation
         && violation.invariant == catalog::user_node::VALID_PROBLEM

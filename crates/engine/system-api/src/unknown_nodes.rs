@@ -18,9 +18,9 @@ pub fn action_warning(world: &World<Cluster>, action: &str) -> Option<(WarningKi
     let words = action.split_whitespace();
     let named = words.map(|word| if roles::is_role(config, word) { first.as_str() } else { word });
     let named = named.collect::<Vec<_>>().join(" ");
-    // After the hearers of a move, a receiver would be read as two more of them.
-    let may_lack_receiver = !is_command && !run_format::names_hearers(action);
-    let addressed = may_lack_receiver.then(|| format!("{named} to {first}"));
+    // In a move, or after a timeout, a receiver would be read as a hearer.
+    let addressed = format!("{named} to {first}");
+    let addressed = (!is_command && !run_format::resembles_move(&addressed)).then_some(addressed);
     for attempt in [action.to_owned(), named].into_iter().chain(addressed) {
         match Cluster::choice(world, &attempt) {
             Err(ActionError::NotYet { .. }) => {}
