@@ -150,6 +150,17 @@ fn wrong_answer_gets_the_reason_of_its_choice() {
 }
 
 #[test]
+fn reason_for_a_winner_fits_its_log() {
+    let slides = given("raft", "logs", "1 2 2, 1 2, 1");
+    let choices = &slides[0].question().unwrap().choices;
+    assert_eq!(
+        choices[0].reason,
+        "s1 can get 3 of 3 votes. No log is more up to date than its own."
+    );
+    assert!(choices[1].reason.contains("only a majority"), "{}", choices[1].reason);
+}
+
+#[test]
 fn question_that_cannot_be_answered_is_refused() {
     let rows = "rows = [{ node = 's1', log = '1 2' }]";
     for (format, fields, expected) in [

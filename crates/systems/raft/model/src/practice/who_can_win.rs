@@ -85,11 +85,13 @@ fn choice(candidacy: &Candidacy, logs: &[Log], roster: &Roster) -> Choice {
     let reason = if candidacy.can_win {
         let win = format!("{candidate} can get {votes} of {} votes.", logs.len());
         let longer = servers(&|log| log.len() > own.len() && rank(log) < rank(own));
-        if longer.is_empty() {
-            format!("{win} It needs only a majority, and not the most up-to-date log of all.")
-        } else {
+        if !longer.is_empty() {
             let longer = roster.names(longer);
             format!("{win} Its log is shorter than that of {longer}, but its last term is higher.")
+        } else if votes == logs.len() as u64 {
+            format!("{win} No log is more up to date than its own.")
+        } else {
+            format!("{win} It needs only a majority, and not the most up-to-date log of all.")
         }
     } else {
         let newer = servers(&|log| rank(log).0 > rank(own).0);
